@@ -2,9 +2,9 @@ import type { Result } from '../base/result.ts';
 import type { Address } from '../scenario/link/address.ts';
 import { CHOICE_KEYS } from '../scenario/link/choices.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
-import { brokenRuleOf, partOfChapter, type Screen } from '../ui/state/screen.ts';
+import { brokenRuleOf, type Screen } from '../ui/state/screen.ts';
 import type { UiState, UiStore } from '../ui/state/store.ts';
-import { chapterAddress, lessonAddress } from '../ui/state/viewpoint.ts';
+import { lessonAddress } from '../ui/state/viewpoint.ts';
 import { samePlain } from '../base/same.ts';
 
 /** A seek by dragging moves the playhead many times a second, and browsers limit how often the address may change. */
@@ -16,7 +16,7 @@ const OPENS: Partial<Record<Screen['kind'], Partial<Viewpoint>>> = {
   hunt: { opens: 'hunt' },
 };
 
-/** The screens that Back and Forward move between. A broken rule is shown within its run or chapter. */
+/** The screens that Back and Forward move between. A broken rule is shown within its run or step. */
 function kindOf({ kind }: Screen): Screen['kind'] {
   return kind === 'break' ? 'run' : kind;
 }
@@ -122,7 +122,7 @@ export class AddressBar {
   /** Null where the address stays as it is. */
   private async addressOf(state: UiState): Promise<string | null> {
     const { screen, opening } = state;
-    const address = lessonAddress(state) ?? chapterAddress(state) ?? (await addressOfScreen(screen));
+    const address = lessonAddress(state) ?? (await addressOfScreen(screen));
     if (address === null && (screen.kind === 'layouts' || screen.kind === 'course' || opening !== null))
       return null;
     const link = await (address === null ? this.linkOf(OPENS[screen.kind] ?? {}) : fragmentFor(address));
@@ -164,7 +164,7 @@ function isEdited(state: UiState, before: UiState): boolean {
 function choicesIn(state: UiState): readonly unknown[] {
   const { screen, lesson } = state;
   const stop = lesson?.isOpen === false ? null : (lesson?.index ?? 0);
-  return [brokenRuleOf(screen), partOfChapter(screen), stop, ...CHOICE_KEYS.map((key) => state[key])];
+  return [brokenRuleOf(screen), lesson?.isAsking ?? false, stop, ...CHOICE_KEYS.map((key) => state[key])];
 }
 
 /** Unlike an untouched story, these do not start again on a reload. */

@@ -13,7 +13,6 @@ import { storedDockHeight } from '../ui/state/dock-height.ts';
 import { storedLetterKeys } from '../ui/state/letter-keys.ts';
 import { applyLanguage, applyTheme, copiedLink, makeLink } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
-import { sharedChapter } from '../ui/state/viewpoint.ts';
 import { createUiStore, INITIAL } from '../ui/state/store.ts';
 import type { UiState } from '../ui/state/store.ts';
 import { stageViewOf, type EmbedView, toolOfView, withTool } from '../ui/state/tools.ts';
@@ -78,7 +77,7 @@ const page: Page = {
   link: async () => withBase(await copiedLink(page)),
   linkTo: async (wanted) => withBase(await fragmentFor(wanted)),
   async copyLink(wanted) {
-    const given = wanted ?? sharedChapter(store.getState()) ?? page.link();
+    const given = wanted ?? page.link();
     const making = 'kind' in given ? page.linkTo(given) : given;
     const copied = copyText(
       making.then((made) => (made.ok ? made.value : Promise.reject(new Error(made.error)))),

@@ -1,4 +1,3 @@
-import { samePlain } from '../base/same.ts';
 import { RELEASE } from '../model/release.ts';
 import { NO_ORIGIN } from '../scenario/link/viewpoint.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
@@ -55,8 +54,5 @@ function readKept(): Kept | null {
 
 /** The run from before a failure, behind the screen that the address names. */
 export function resumed(kept: Opened, named: Opened): Opened {
-  const run = { ...kept, viewpoint: { ...named.viewpoint, ...kept.viewpoint }, play: false };
-  if ((named.chapter ?? 0) === 0) return { ...named, ...run };
-  // A chapter begins with its story as written, so it would lose the visitor's clicks.
-  return samePlain(kept.scenario.commands, named.scenario.commands) ? named : run;
+  return { ...named, ...kept, viewpoint: { ...named.viewpoint, ...kept.viewpoint }, play: false };
 }

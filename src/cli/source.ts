@@ -145,7 +145,7 @@ function linked({ address, origin, droppedSecrets }: Link): Result<Source> {
   if (kind === 'layouts' || kind === 'hunt')
     return fail(`link: expected one run; this link is for \`raftide ${kind}\``);
   const scenario = scenarioOf(address);
-  if (scenario === null) return fail('link: expected a run, or a chapter such as #/course/1');
+  if (scenario === null) return fail('link: expected a run, or a lesson such as #/design/basics');
   return ok({
     scenario,
     viewpoint: kind === 'run' ? address.viewpoint : NO_VIEWPOINT,

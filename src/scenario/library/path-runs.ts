@@ -2,19 +2,22 @@ import { must } from '../../base/assert.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { RULES, withRule } from '../rules/index.ts';
 import { withAndWithout } from '../rules/with-and-without.ts';
-import type { DesignId } from './designs.ts';
 import { libraryDoc } from './index.ts';
+import { BASICS } from './lessons/basics.ts';
 import { FOLLOWER_REPLICATION } from './lessons/follower-replication.ts';
 import { PARTIAL_CHECKPOINTS } from './lessons/partial-checkpoints.ts';
+import { QUESTIONS, type Question } from './lessons/questions.ts';
 import { RAWKV_CDC } from './lessons/rawkv-cdc.ts';
 import { beatOf, type PathStep } from './lessons/step.ts';
 import { TICDC } from './lessons/ticdc.ts';
+import { REPLAY } from './lessons/ticdc-replay.ts';
 import { UNDO } from './lessons/undo.ts';
-import { PATH_STEPS, type PathPlace } from './paths.ts';
+import { isResult, type PathId, type PathPlace } from './paths.ts';
 
-export const PATHS: Readonly<Record<DesignId, readonly PathStep[]>> = {
+export const PATHS: Readonly<Record<PathId, readonly PathStep[]>> = {
+  basics: BASICS,
   'rawkv-cdc': RAWKV_CDC,
-  ticdc: TICDC,
+  ticdc: [...TICDC, REPLAY],
   undo: UNDO,
   'partial-checkpoints': PARTIAL_CHECKPOINTS,
   'follower-replication': FOLLOWER_REPLICATION,
@@ -24,16 +27,22 @@ export function stepAt({ design, step }: PathPlace): PathStep | undefined {
   return PATHS[design][step - 1];
 }
 
-/** The run of a step, with its stops as captions; null if there is no such step. The last step goes on with its story's own captions. */
+export function questionAt(place: PathPlace): Question | undefined {
+  const ids = stepAt(place)?.stops.map(({ id }) => id) ?? [];
+  return Object.values(QUESTIONS).find(({ path, before }) => path === place.design && ids.includes(before));
+}
+
+/** The run of a step, with its stops as captions; null if there is no such step. A Result goes on with its story's own captions. */
 export function stepRun(place: PathPlace): ScenarioDoc | null {
   const step = stepAt(place);
   if (step === undefined) return null;
   const run = runOf(step);
   const beats = step.stops.filter(({ switches }) => switches === undefined).map(beatOf);
-  return place.step === PATH_STEPS ? run : { ...run, beats };
+  return isResult(place) ? run : { ...run, beats };
 }
 
 function runOf(step: PathStep): ScenarioDoc {
+  if ('run' in step) return step.run;
   if ('rule' in step) {
     const rule = must(
       RULES.find(({ id }) => id === step.rule),
@@ -49,8 +58,9 @@ function runOf(step: PathStep): ScenarioDoc {
     workload: story.workload.map((each) => ({ ...each, ...load })),
     ...step.sets,
     rules: off === undefined ? story.rules : withRule(story.rules, off, false),
-    commands: [...story.commands.filter((command) => command.do !== drops), ...adds].sort(
-      (a, b) => a.at - b.at,
-    ),
+    commands: [
+      ...(step.sets?.commands ?? story.commands).filter((command) => command.do !== drops),
+      ...adds,
+    ].sort((a, b) => a.at - b.at),
   };
 }

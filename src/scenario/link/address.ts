@@ -6,12 +6,11 @@ import { LIMITS } from '../document/limits.ts';
 import { parseScenario } from '../document/parse.ts';
 import { toSparse } from '../document/sparse.ts';
 import type { LayoutsRequest } from '../layouts/presets.ts';
-import { CHAPTER_PARTS, CHAPTERS, type ChapterPart } from '../library/chapters.ts';
-import { DESIGN_IDS } from '../library/designs.ts';
+import { FORMER_CHAPTERS } from '../library/former-chapters.ts';
 import { libraryDoc } from '../library/index.ts';
 import { THIS_SCREEN } from '../library/lessons/this-screen.ts';
 import { stepRun } from '../library/path-runs.ts';
-import { PATH_STEPS, stepHref, type PathPlace } from '../library/paths.ts';
+import { PATH_IDS, stepHref, stepsOf, type PathPlace } from '../library/paths.ts';
 import { RULES } from '../rules/index.ts';
 import { CHOICE_PARAMS } from './choices.ts';
 import { decodeRoute, encodeLink, readParams, readRoute, viewpointParams } from './codec.ts';
@@ -28,9 +27,7 @@ import type { Viewpoint } from './viewpoint.ts';
 export type Address =
   | RunAddress
   | { readonly kind: 'home' | 'course' | 'new' }
-  /** `stop` is one of Watch, from 1. */
-  | { readonly kind: 'chapter'; readonly number: number; readonly part?: ChapterPart; readonly stop?: number }
-  | ({ readonly kind: 'path'; readonly viewpoint: Viewpoint } & PathPlace)
+  | ({ readonly kind: 'path'; readonly viewpoint: Viewpoint; readonly isQuestion?: true } & PathPlace)
   | { readonly kind: 'explain'; readonly viewpoint: Viewpoint }
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest }
   /** Without a rule, it hunts in random scenarios. */
@@ -75,14 +72,11 @@ export async function writeAddress(
 }
 
 function paramsOf(address: Address): string[] {
-  if ('viewpoint' in address) return viewpointParams(address.viewpoint);
-  if (address.kind !== 'chapter') return [];
-  const { part, stop } = address;
-  return [...(part === undefined ? [] : [`part=${part}`]), ...(stop === undefined ? [] : [`stop=${stop}`])];
+  if (address.kind === 'path' && address.isQuestion) return ['question'];
+  return 'viewpoint' in address ? viewpointParams(address.viewpoint) : [];
 }
 
 function pathOf(address: Exclude<Address, RunAddress>): string {
-  if (address.kind === 'chapter') return `course/${address.number}`;
   if (address.kind === 'path') return stepHref(address).slice(2);
   if (address.kind === 'hunt' && address.rule !== null) return `hunt/${address.rule}`;
   return address.kind === 'home' ? '' : address.kind;
@@ -133,18 +127,17 @@ async function readScreen({ kind, path, params }: Route): Promise<Result<Address
   return request.ok ? ok({ kind, request: request.value }) : request;
 }
 
+/** A former chapter's link opens the stop or question that took its place. */
 function readChapter(path: string, params: Route['params']): Result<Address> {
-  const part = CHAPTER_PARTS.find((each) => each === paramOf(params, 'part'));
-  const stop = Number(paramOf(params, 'stop'));
-  return withStory(
-    {
-      kind: 'chapter',
-      number: Number(path),
-      ...(part && { part }),
-      ...(Number.isInteger(stop) && stop > 0 && { stop }),
-    },
-    `a chapter from 1 to ${CHAPTERS.length} after #/course/`,
-  );
+  const chapter = FORMER_CHAPTERS[Number(path) - 1];
+  if (chapter === undefined)
+    return fail(`link: expected a chapter from 1 to ${FORMER_CHAPTERS.length} after #/course/`);
+  const { design, watch, predict } = chapter;
+  const part = paramOf(params, 'part');
+  if (part === 'predict') return readStep(`${design}/${predict}`, [['question', '']]);
+  const watched = watch[Math.min(Number(paramOf(params, 'stop')), watch.length) - 1] ?? watch[0];
+  const [step, stop] = part === 'do' || part === 'break' ? chapter[part] : watched;
+  return readStep(`${design}/${step}`, [['stop', String(stop)]]);
 }
 
 /** A built-in lesson's run is fixed, so its link only says how that is shown. */
@@ -156,14 +149,20 @@ function readLessonParams(params: Route['params']) {
 
 function readStep(path: string, params: Route['params']): Result<Address> {
   const [id, ...rest] = path.split('/');
-  const design = DESIGN_IDS.find((each) => each === id);
-  if (design === undefined) return fail(`link: expected one of ${DESIGN_IDS.join(', ')} after #/design/`);
+  const design = PATH_IDS.find((each) => each === id);
+  if (design === undefined) return fail(`link: expected one of ${PATH_IDS.join(', ')} after #/design/`);
   const step = rest.length === 0 ? 1 : Number(rest.join('/'));
   const shown = readLessonParams(params);
   if (!shown.ok) return shown;
   return withStory(
-    { kind: 'path', design, step, viewpoint: shown.value.viewpoint },
-    `a step from 1 to ${PATH_STEPS} after #/design/${design}/`,
+    {
+      kind: 'path',
+      design,
+      step,
+      viewpoint: shown.value.viewpoint,
+      ...(paramOf(params, 'question') !== undefined && { isQuestion: true }),
+    },
+    `a step from 1 to ${stepsOf(design).length} after #/design/${design}/`,
   );
 }
 
@@ -171,10 +170,9 @@ function withStory(address: Address, expected: string): Result<Address> {
   return scenarioAt(address) === null ? fail(`link: expected ${expected}`) : ok(address);
 }
 
-/** The scenario of a run or of a built-in lesson, or the story of a chapter or of a hunt's rule. Null for any other address. */
+/** The scenario of a run or of a built-in lesson, or the story of a hunt's rule. Null for any other address. */
 export function scenarioAt(address: Address): ScenarioDoc | null {
   if (address.kind === 'run') return address.scenario;
-  if (address.kind === 'chapter') return libraryDoc(CHAPTERS[address.number - 1]?.story ?? '');
   if (address.kind === 'path') return stepRun(address);
   if (address.kind === 'explain') return THIS_SCREEN.run;
   if (address.kind !== 'hunt') return null;

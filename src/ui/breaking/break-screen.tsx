@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -9,7 +9,6 @@ import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Sentence } from '../widgets/sentence.tsx';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
 import type { Both } from './run-both.ts';
-import type { RuleSpec } from '../../scenario/rules/index.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tellRule, tellStory } from '../strings/index.ts';
 import { unitStyle, useVenue } from '../widgets/use-venue.ts';
@@ -24,20 +23,14 @@ const PLAYS_MS = 5_000;
 
 interface BreakProps {
   readonly rule: string;
-  /** `header` replaces the page's header, and `onward` the buttons that lead elsewhere. A chapter gives both. */
+  /** Replaces the page's header. */
   readonly header?: ReactNode;
-  readonly onward?: ReactNode;
-  /** A story to break in place of the rule's own. */
-  readonly story?: RuleSpec['story'] | undefined;
 }
 
 /** A rule's story with the rule and without it, side by side, stopped at the harm. */
-export function BreakScreen({ rule: id, story: other, header, onward }: BreakProps) {
+export function BreakScreen({ rule: id, header }: BreakProps) {
   const page = usePage();
-  const rule = useMemo(() => {
-    const known = ruleById(id);
-    return known === null || other === undefined ? known : { ...known, story: other };
-  }, [id, other]);
+  const rule = ruleById(id);
   // A seek goes on, so that Back finds the run where it was sent.
   useEffect(() => page.store.setState(PAUSED), [page, rule]);
   const state = useBoth(rule);
@@ -89,28 +82,19 @@ export function BreakScreen({ rule: id, story: other, header, onward }: BreakPro
             <button type="button" className="btn" disabled={both === null} onClick={again}>
               {say.breaking.again}
             </button>
-            {onward ?? (
-              <>
-                <button type="button" className="btn" onClick={() => openHunt(page.store, { rule: rule.id })}>
-                  {say.header.hunt}
-                </button>
-                <button
-                  type="button"
-                  className="btn"
-                  disabled={both === null}
-                  onClick={() => void lookAround()}
-                >
-                  {say.breaking.lookAround}
-                </button>
-                <button
-                  type="button"
-                  className="btn btn-ink"
-                  onClick={() => showBroken(page.store, ruleAfter(rule).id)}
-                >
-                  {say.breaking.next}
-                </button>
-              </>
-            )}
+            <button type="button" className="btn" onClick={() => openHunt(page.store, { rule: rule.id })}>
+              {say.header.hunt}
+            </button>
+            <button type="button" className="btn" disabled={both === null} onClick={() => void lookAround()}>
+              {say.breaking.lookAround}
+            </button>
+            <button
+              type="button"
+              className="btn btn-ink"
+              onClick={() => showBroken(page.store, ruleAfter(rule).id)}
+            >
+              {say.breaking.next}
+            </button>
           </span>
         </footer>
       </main>

@@ -26,7 +26,7 @@ export function useBoth(rule: RuleSpec | null): BothState {
     const { signal } = work;
     const compute = async () => {
       const { scenario: open, screen } = page.store.getState();
-      // A chapter uses the unchanged story, because the reader's task may have removed the harm.
+      // A lesson uses the unchanged story, because the reader's commands may have removed the harm.
       const here =
         isAbout(open, rule) && screen.kind === 'break' ? withBatchEnd(await page.engine.document()) : null;
       const scenario = here ?? libraryDoc(rule.story);

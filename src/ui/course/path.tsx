@@ -1,35 +1,42 @@
-import { ChevronRight } from 'lucide-react';
-import { DESIGN_IDS } from '../../scenario/library/designs.ts';
+import { Check, ChevronRight } from 'lucide-react';
+import { DESIGNS } from '../../scenario/library/designs.ts';
+import type { PathPlace } from '../../scenario/library/paths.ts';
 import { BreakScreen } from '../breaking/break-screen.tsx';
 import { LessonView } from '../lesson/lesson-view.tsx';
 import { usePage, useUi } from '../state/context.ts';
+import type { Page } from '../state/page.ts';
+import { isFinished, stepAfter } from '../state/progress.ts';
 import type { Screen } from '../state/screen.ts';
+import { pathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
-import { Parts, PartsHeader, useRoomInHeader } from './parts-header.tsx';
+import { HeaderBar } from '../widgets/header-bar.tsx';
+import { useWindowSize } from '../widgets/use-venue.ts';
+import { WriteScene } from './write-scene.tsx';
 import './course.css';
 
-/** A step of How it works: a lesson, under the names of the five steps. */
-export function Path({
-  screen: { design, step, brokenRule },
-}: {
-  screen: Extract<Screen, { kind: 'path' }>;
-}) {
+/** The width of a step in the header. */
+const STEP_PX = 92;
+/** What the title needs beyond the least that a header keeps for it. */
+const LONGER_TITLE_PX = 130;
+/** The header without the steps. In a narrower window they have a row of their own. */
+const HEADER_PX = 690;
+
+/** A step of the course: a lesson, under the names of its path's steps. */
+export function Path({ screen }: { screen: Extract<Screen, { kind: 'path' }> }) {
+  const { design, step, brokenRule } = screen;
   const page = usePage();
-  const { isEmbedded, story } = useUi(({ embed, lesson }) => ({
-    isEmbedded: embed !== null,
-    story: lesson?.run.id,
-  }));
-  const isInHeader = useRoomInHeader() && !isEmbedded;
-  const words = say.paths;
-  const names = Object.values(words.steps[design]);
-  const { name } = say.stories.designs[design];
-  const following = names[step];
-  const nextDesign = DESIGN_IDS[DESIGN_IDS.indexOf(design) + 1] ?? 'rawkv-cdc';
-  const next =
-    following === undefined
-      ? { label: words.nextDesign, open: () => page.openStep({ design: nextDesign, step: 1 }) }
-      : { label: words.nextStep(following), open: () => page.openStep({ design, step: step + 1 }) };
-  const toTradeOff = { label: say.tradeOff.fromPath, open: () => page.openFragment(`#/${story}?vary`) };
+  const isEmbedded = useUi(({ embed }) => embed !== null);
+  const showsWrites = useUi(({ lesson }) => lesson?.panes.showsWrites === true);
+  const names = Object.values(say.paths.steps[design]);
+  const stepsPx = names.length * STEP_PX;
+  const isInHeader = useWindowSize().w >= HEADER_PX + stepsPx && !isEmbedded;
+  const next = wayOn(page, screen, isEmbedded);
+  const tradeOff = step === names.length &&
+    design !== 'basics' && {
+      label: say.tradeOff.fromPath,
+      open: () => page.openFragment(`#/${DESIGNS[design].stories[0]}?vary`),
+    };
+  const title = isInHeader && design !== 'basics' ? say.paths.of(pathName(design)) : pathName(design);
   const steps = (
     <div
       className="course-steps"
@@ -37,12 +44,7 @@ export function Path({
       data-path-step={step}
       data-row={!isInHeader || undefined}
     >
-      <Parts
-        label={words.title}
-        names={names}
-        current={step - 1}
-        onEnter={(index) => page.openStep({ design, step: index + 1 })}
-      />
+      <Steps {...{ design, step, names }} />
       <button
         type="button"
         className="btn btn-ghost"
@@ -57,11 +59,23 @@ export function Path({
   );
   return (
     <>
-      {!isEmbedded && <PartsHeader title={isInHeader ? words.of(name) : name}>{steps}</PartsHeader>}
+      {!isEmbedded && (
+        <HeaderBar title={title} ownPx={stepsPx + LONGER_TITLE_PX}>
+          {isInHeader && steps}
+        </HeaderBar>
+      )}
       {!isInHeader && steps}
       {brokenRule === null ? (
         <LessonView
-          onward={following === undefined ? toTradeOff : next}
+          scene={showsWrites && <WriteScene />}
+          onward={tradeOff === false ? next : tradeOff}
+          ending={
+            tradeOff !== false && (
+              <button type="button" className="btn explain" onClick={next.open}>
+                {next.label}
+              </button>
+            )
+          }
           openPrevious={step === 1 ? undefined : () => page.openStep({ design, step: step - 1 }, Infinity)}
         />
       ) : (
@@ -69,4 +83,38 @@ export function Path({
       )}
     </>
   );
+}
+
+function Steps({ design, step, names }: PathPlace & { names: readonly string[] }) {
+  const page = usePage();
+  return (
+    <nav aria-label={say.paths.title} className="course-parts">
+      {names.map((name, index) => {
+        const place = { design, step: index + 1 };
+        const isOpen = place.step === step;
+        return (
+          <button
+            key={name}
+            type="button"
+            aria-current={isOpen ? 'step' : undefined}
+            onClick={() => page.openStep(place)}
+          >
+            <b aria-hidden="true">{!isOpen && isFinished(place) ? <Check /> : place.step}</b>
+            <span>{name}</span>
+          </button>
+        );
+      })}
+    </nav>
+  );
+}
+
+/** To the next step, the next lesson, or at last the course's list. An embed has no list, and begins again. */
+function wayOn(page: Page, { design, step }: PathPlace, isEmbedded: boolean) {
+  const name = Object.values(say.paths.steps[design])[step];
+  if (name !== undefined)
+    return { label: say.paths.nextStep(name), open: () => page.openStep({ design, step: step + 1 }) };
+  const place: PathPlace | null = stepAfter(design) ?? (isEmbedded ? { design: 'basics', step: 1 } : null);
+  return place === null
+    ? { label: say.course.finish, open: () => page.openFragment('#/course') }
+    : { label: say.course.next(pathName(place.design)), open: () => page.openStep(place) };
 }

@@ -1,27 +1,19 @@
 import { CircleCheck, Hourglass } from 'lucide-react';
-import { useEffect } from 'react';
 import type { CSSProperties } from 'react';
-import { samePlain } from '../../base/same.ts';
-import type { Action } from '../../model/command.ts';
 import type { Frame, StoreRow } from '../../model/frame.ts';
-import { US_PER_MS } from '../../model/time.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { Dots } from '../causes/dots.tsx';
 import { writeWords } from '../causes/log-entries.tsx';
-import { actAlone } from '../state/act-alone.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { useUi } from '../state/context.ts';
 import { brief } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { Replica } from '../subjects/replicas.ts';
-import { stallDisk } from '../../scenario/library/chapters.ts';
-import { slowWrites, writesAt } from './writes.ts';
+import { writesAt } from './writes.ts';
 import type { FollowedPut } from './writes.ts';
 import './write-scene.css';
 
 /** The newest writes that the scene has room for. */
 const SLOTS = 3;
-/** After a click the run plays this long. Left running, it would end, or time the write out, while the reader thinks. */
-const AFTER_CLICK_US = 150 * US_PER_MS;
 
 /** The style sheet places each part by its store's row and its write's slot, both from 0. */
 const placed = (place: { row?: number; slot?: number }) =>
@@ -30,12 +22,9 @@ const placed = (place: { row?: number; slot?: number }) =>
 /** A narrow card may wrap, but not between a figure and its unit. */
 const timeOf = (us: number) => brief(us).replace(' ', '\u00a0');
 
-/** Chapter 1 in the stage's place: the client's writes, each store's disk and log, and the count that lets the leader answer. */
-export function WriteScene({ isYours }: { isYours: boolean }) {
-  const { controller } = usePage();
+/** In the stage's place: the client's writes, each store's disk and log, and the count that lets the leader answer. */
+export function WriteScene() {
   const [frame, log, commands] = useUi((state) => [state.shown, state.openLog, state.commands] as const);
-  useSlowWrites();
-  usePauseAfterClick(isYours);
   if (frame === null || log === null) return null;
   // The records come a little after the frame. At the frame's moment, an answered write could seem to wait.
   const now = log.wantedAt;
@@ -45,23 +34,16 @@ export function WriteScene({ isYours }: { isYours: boolean }) {
   const puts = all.slice(-SLOTS);
   const newest = puts.at(-1);
   const committed = puts.findLastIndex(({ isCommitted }) => isCommitted);
-  const act = isYours ? (action: Action) => void actAlone(controller, action) : null;
-  const next = { key: 'a', value: String(all.length + 1) };
   return (
     <section className="write-scene" aria-label={words.name}>
       <div className="write-client">
-        <h2>{words.client}</h2>
-        {act !== null && (
-          <button type="button" className="btn btn-ink" onClick={() => act({ do: 'put', ...next })}>
-            {words.write(writeWords(next))}
-          </button>
-        )}
+        <h2 data-parts="write:client">{words.client}</h2>
       </div>
       {puts.map((put, slot) => (
         <Request key={slot} {...{ put, slot, now }} isNewest={put === newest} />
       ))}
       {frame.stores.map((store, row) => (
-        <Store key={store.id} {...{ frame, store, row, puts, act }} role={roles[row] ?? 'follower'} />
+        <Store key={store.id} {...{ frame, store, row, puts }} role={roles[row] ?? 'follower'} />
       ))}
       {committed >= 0 && (
         <p className="write-commit" style={placed({ slot: committed })}>
@@ -108,11 +90,9 @@ interface StoreProps {
   readonly row: number;
   readonly role: Replica['role'];
   readonly puts: readonly FollowedPut[];
-  /** Null while the reader only watches. */
-  readonly act: ((action: Action) => void) | null;
 }
 
-function Store({ frame, store, row, role, puts, act }: StoreProps) {
+function Store({ frame, store, row, role, puts }: StoreProps) {
   const words = say.course.scene;
   const stall = frame.faults.find(
     ({ says }) => says[0] === 'fault.disk-stalled' && says[1] === store.process,
@@ -133,21 +113,14 @@ function Store({ frame, store, row, role, puts, act }: StoreProps) {
       <p className="write-name">
         <b>{words.store(store.id)}</b> <span>{words.roles[shownRole]}</span>
       </p>
-      <button
-        type="button"
-        className="write-disk"
-        disabled={act === null}
-        aria-pressed={stall !== undefined}
-        aria-label={words.stall(store.id)}
-        onClick={() => act?.(stall === undefined ? stallDisk(store.id) : { do: 'heal', id: stall.id })}
-      >
+      <p className="write-disk" data-stalled={stall !== undefined || undefined}>
         <svg viewBox="0 0 36 40" aria-hidden="true">
           <path d="M2 8v24c0 8 32 8 32 0V8" />
           <ellipse cx="18" cy="8" rx="16" ry="6" />
           {stall !== undefined && <path d="M14 21v10m8-10v10" strokeWidth="3" />}
         </svg>
         <span>{stall === undefined ? words.disk : words.stalls}</span>
-      </button>
+      </p>
       {puts.map(({ copies: { [row]: copy }, ...write }, slot) =>
         copy === null || copy === undefined ? null : (
           <p
@@ -191,35 +164,10 @@ function Count({ put: { copies, isCommitted, answeredUs }, slot }: { put: Follow
           <b>OK</b>
         </i>
       )}
-      <p className="write-count" data-enough={isEnough || undefined}>
+      <p className="write-count" data-parts="write:count" data-enough={isEnough || undefined}>
         <b>{words.disks(saved, dots.length)}</b> <Dots dots={dots} />
         <span>{isEnough ? words.enough : words.tooFew}</span>
       </p>
     </>
   );
-}
-
-function useSlowWrites(): void {
-  const { store } = usePage();
-  const commands = useUi((state) => state.commands);
-  useEffect(() => {
-    store.setState({ slowMotion: slowWrites(commands) });
-    return () => store.setState({ slowMotion: [] });
-  }, [store, commands]);
-}
-
-function usePauseAfterClick(isYours: boolean): void {
-  const { controller, store } = usePage();
-  const [commands, script] = useUi((state) => [state.commands, state.scenario?.commands] as const);
-  useEffect(() => {
-    if (!isYours || samePlain(commands, script)) return undefined;
-    const holdAt = (commands.at(-1)?.at ?? 0) + AFTER_CLICK_US;
-    store.setState({ holdAt });
-    return store.subscribe((state) => {
-      // Another part of the chapter may have set a hold of its own since.
-      if (state.holdAt !== holdAt || state.cursor < holdAt) return;
-      store.setState({ holdAt: null });
-      controller.pause();
-    });
-  }, [controller, store, isYours, commands, script]);
 }

@@ -2,15 +2,8 @@ import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import type { Stretch } from '../narration/pace.ts';
 import { replicasAt } from '../subjects/replicas.ts';
 import type { Entry, Replica, Write } from '../subjects/replicas.ts';
-
-/** A healthy write is answered within this time. */
-const WRITE_US = 4_000;
-/** The first write is the slowest to watch, because all of it is new. */
-const FIRST_RATE = 1 / 3_000;
-const LATER_RATE = 1 / 1_500;
 
 /** What one store has of a write. */
 export interface Copy {
@@ -69,13 +62,4 @@ export function writesAt(
       .filter(({ at }) => at <= now)
       .map(follow),
   };
-}
-
-/** Each write in slow motion: at the story's speed it would be over in two pictures. */
-export function slowWrites(commands: readonly ScenarioCommand[]): Stretch[] {
-  return putsOf(commands).map(({ at }, nth) => ({
-    from: at,
-    to: at + WRITE_US,
-    rate: nth === 0 ? FIRST_RATE : LATER_RATE,
-  }));
 }

@@ -5,7 +5,7 @@ import { markCaption } from '../narration/markup.ts';
 import { compose } from '../state/composition.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { goToStop } from '../state/lesson-moves.ts';
-import { showEverything, stopsOf, toldStop, type Lesson } from '../state/lesson.ts';
+import { askingStop, showEverything, stopsOf, toldStop, type Lesson } from '../state/lesson.ts';
 import { pointedPane } from '../state/pointed-pane.ts';
 import { Body } from '../story/body.tsx';
 import { visibleRun } from '../story/parts.ts';
@@ -18,6 +18,7 @@ import { FaultTags } from './fault-tags.tsx';
 import { LessonSentence } from './lesson-sentence.tsx';
 import { Pair } from './pair.tsx';
 import { Pointer } from './pointer.tsx';
+import { Options, Verdict } from './question.tsx';
 import { Switches } from './switches.tsx';
 import { Track } from './track.tsx';
 import { useAnswer } from './use-answer.ts';
@@ -28,9 +29,8 @@ import './options.css';
 interface Props extends Neighbours {
   /** Replaces the stage. */
   readonly scene?: ReactNode;
-  /** A question has a sentence of its own, and its options in the slider's place. */
-  readonly sentence?: ReactNode;
-  readonly options?: ReactNode;
+  /** Where a path leads. It stands beside the last stop's sentence, and stays on the whole page after it. */
+  readonly ending?: ReactNode;
 }
 
 /** The open lesson: in its own frame, or in the whole story view with the way back to it. */
@@ -40,23 +40,25 @@ export function LessonView(props: Props) {
   if (lesson.isOpen) return <Frame {...props} lesson={lesson} />;
   const aside = (
     <span className="lesson-aside">
-      {lesson.endsPath === true ? <AfterPath {...props} lesson={lesson} /> : <WayBack to={lesson.index} />}
+      {lesson.endsPath === true ? <AfterPath {...props} lesson={lesson} /> : <WayBack lesson={lesson} />}
+      {props.ending}
     </span>
   );
-  return <StoryView aside={aside}>{props.scene}</StoryView>;
+  return <StoryView aside={aside} />;
 }
 
 const NOTHING_LIT = new Set<never>();
+const LARGE = 1.8;
 
 /** One sentence, one picture and one button. */
-function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Props & { lesson: Lesson }) {
+function Frame({ lesson, scene = false, ending, ...neighbours }: Props & { lesson: Lesson }) {
   const ownCaption = useUi((state) => state.ownCaption);
-  const venue = useVenue();
+  const venue = useLessonVenue(lesson);
   const navigation = useNavigation(lesson, neighbours);
   const stops = stopsOf(lesson);
-  const { switches, points } = stops[lesson.index] ?? {};
+  const told = toldOf(lesson);
   const answer = useAnswer(lesson);
-  const isLast = lesson.index === stops.length - 1 && (lesson.endsPath === true || !neighbours.onward);
+  const isLast = lesson.index === stops.length - 1 && lesson.next === undefined;
   return (
     <main
       className="story lesson"
@@ -66,26 +68,47 @@ function Frame({ lesson, scene = false, sentence, options, ...neighbours }: Prop
       data-lesson=""
       data-last-stop={stops[lesson.index + 1]?.isKnown === false ? undefined : isLast}
       data-answer={answer?.kind}
+      data-question={lesson.isAsking ? '' : undefined}
       data-stops={stops.length}
       data-stop={lesson.move === null ? lesson.index + 1 : undefined}
     >
-      {(ownCaption === null && sentence) || (
-        <LessonSentence words={ownCaption ?? answer?.words ?? wordsOf(lesson)} />
-      )}
+      <div className={isLast && lesson.endsPath === true ? 'story-head' : 'contents'}>
+        <LessonSentence words={ownCaption ?? answer?.words ?? told.words} />
+        {isLast && lesson.endsPath === true && <Ending {...neighbours}>{ending}</Ending>}
+      </div>
       <Picture lesson={lesson} scene={scene} venue={venue} />
       <footer className="lesson-foot">
         <WayOut returnToRun={lesson.returnToRun} />
-        {options ??
-          (switches === undefined ? (
-            <Track lesson={lesson} />
-          ) : (
-            <Switches switches={switches} story={lesson.run.id} />
-          ))}
+        <Controls lesson={lesson} />
         <BackButton navigation={navigation} />
-        {neighbours.onward !== null && <GoButton navigation={navigation} />}
+        <GoButton navigation={navigation} />
       </footer>
-      {lesson.move === null && <Pointer at={answer?.points ?? points} />}
+      {lesson.move === null && <Pointer at={answer?.points ?? told.points} />}
     </main>
+  );
+}
+
+function useLessonVenue({ panes }: Lesson): Venue {
+  const venue = useVenue();
+  return panes.isLarge && !venue.isPhone ? { ...venue, unit: venue.unit * LARGE } : venue;
+}
+
+function Controls({ lesson }: { lesson: Lesson }) {
+  const { question, isAsking, guess, index, run } = lesson;
+  const switches = stopsOf(lesson)[index]?.switches;
+  if (question && isAsking) return <Options {...{ lesson, question }} />;
+  if (question && guess !== null && index > askingStop(lesson)) return <Verdict {...{ lesson, question }} />;
+  return switches === undefined ? <Track lesson={lesson} /> : <Switches switches={switches} story={run.id} />;
+}
+
+function Ending({ onward, children }: Neighbours & { children: ReactNode }) {
+  return (
+    <span className="lesson-aside lesson-ending">
+      <button type="button" className="btn" data-path-vary="" onClick={onward?.open}>
+        {onward?.label}
+      </button>
+      {children}
+    </span>
   );
 }
 
@@ -115,7 +138,9 @@ function Picture({ lesson, scene, venue }: { lesson: Lesson; scene: ReactNode; v
         data-conceals={composed?.staging.conceals?.join(' ')}
       >
         <div inert>
-          {pairOf !== undefined && <Pair key={pairOf} rule={pairOf} isShown={showsPair} />}
+          {pairOf !== undefined && (
+            <Pair key={pairOf} rule={pairOf} story={lesson.run.id} isShown={showsPair} />
+          )}
           {!showsPair && stage}
         </div>
       </div>
@@ -158,7 +183,7 @@ function WayOut({ returnToRun }: { returnToRun: Lesson['returnToRun'] }) {
   );
 }
 
-function WayBack({ to }: { to: number }) {
+function WayBack({ lesson: { index, isAsking } }: { lesson: Lesson }) {
   const { controller } = usePage();
   return (
     <button
@@ -166,7 +191,9 @@ function WayBack({ to }: { to: number }) {
       type="button"
       className="btn btn-ink"
       data-lesson-explore=""
-      onClick={() => void controller.retelling.then(() => goToStop(controller, to))}
+      onClick={() =>
+        void controller.retelling.then(() => goToStop(controller, index, isAsking ? 'ask' : 'jump'))
+      }
     >
       <ArrowLeft aria-hidden="true" />
       {say.lesson.backTo}
@@ -174,8 +201,10 @@ function WayBack({ to }: { to: number }) {
   );
 }
 
-function wordsOf(lesson: Lesson): string {
-  const { caption = '', points } = toldStop(lesson) ?? {};
-  const words = tellStory(lesson.run.id, caption);
-  return points === undefined ? words : markCaption(words, points);
+function toldOf(lesson: Lesson): { words: string; points: string | undefined } {
+  const { question, isAsking, run } = lesson;
+  const { caption = '', points } =
+    isAsking && question ? { ...question, caption: question.asks } : (toldStop(lesson) ?? {});
+  const words = tellStory(run.id, caption);
+  return { words: points === undefined ? words : markCaption(words, points), points };
 }

@@ -1,11 +1,17 @@
+import { useMemo } from 'react';
+import { isStoryId } from '../../scenario/library/catalogue.ts';
 import { BothRuns } from '../breaking/both-runs.tsx';
 import { useBoth } from '../breaking/use-both.ts';
 import { ruleById } from '../state/rules.ts';
 import { say } from '../strings/index.ts';
 
-/** A rule's story with the rule and without it, at rest at the harm. */
-export function Pair({ rule, isShown }: { rule: string; isShown: boolean }) {
-  const state = useBoth(ruleById(rule));
+/** A step's story with a rule and without it, at rest at the harm. */
+export function Pair({ rule, story, isShown }: { rule: string; story: string; isShown: boolean }) {
+  const broken = useMemo(() => {
+    const known = ruleById(rule);
+    return known !== null && isStoryId(story) ? { ...known, story } : known;
+  }, [rule, story]);
+  const state = useBoth(broken);
   if (!isShown) return null;
   if ('error' in state) return <p className="m-auto">{say.breaking.failed(state.error)}</p>;
   if ('share' in state)

@@ -3,14 +3,14 @@ import { asLine } from '../base/server-name.ts';
 import { buttonWords } from '../state/command-words.ts';
 import { usePage } from '../state/context.ts';
 import { goToStop } from '../state/lesson-moves.ts';
-import { changeLesson, showEverything, stopsOf, type Lesson } from '../state/lesson.ts';
+import { askingStop, changeLesson, showEverything, stopsOf, type Lesson } from '../state/lesson.ts';
 import { say, tellStory } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { isFullScreen } from '../base/full-screen.ts';
 
-/** What lies beyond a lesson's ends. Without `onward`, its last button starts it again; with null, there is no way on yet. */
+/** What lies beyond a lesson's ends. Without `onward`, its last button starts it again. */
 export interface Neighbours {
-  readonly onward?: { readonly label: string; readonly open: () => void } | null;
+  readonly onward?: { readonly label: string; readonly open: () => void };
   readonly openPrevious?: (() => void) | undefined;
 }
 
@@ -31,6 +31,7 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbour
     if (!isOpen) onward?.open();
     // A second press skips the animation.
     else if (move !== null) void goToStop(controller, move.to);
+    else if (index === askingStop(lesson) && !lesson.isAsking) changeLesson(store, { isAsking: true });
     else if (index + 1 < stopsOf(lesson).length) void goToStop(controller, index + 1, 'play');
     else if (endsPath) {
       showEverything(store);
@@ -39,17 +40,17 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbour
       store.setState({ lesson: null });
       controller.play();
     } else if (onward === undefined) void goToStop(controller, 0);
-    else if (onward !== null) leave(Infinity, onward.open);
+    else leave(Infinity, onward.open);
   };
   const back = () => {
     const lesson = store.getState().lesson ?? shown;
     if (isChanging(lesson, store.getState().opening !== null)) return;
-    const to = lesson.isOpen ? (lesson.move?.to ?? lesson.index) - 1 : lesson.index;
+    const to = lesson.isOpen && !lesson.isAsking ? (lesson.move?.to ?? lesson.index) - 1 : lesson.index;
     if (to >= 0) void goToStop(controller, to);
     else if (openPrevious !== undefined) leave(-Infinity, openPrevious);
   };
   useKeys(shown, go, back);
-  const canGoBack = shown.index > 0 || shown.move !== null || openPrevious !== undefined;
+  const canGoBack = shown.index > 0 || shown.isAsking || shown.move !== null || openPrevious !== undefined;
   return {
     go,
     back,
@@ -66,6 +67,8 @@ function isChanging({ move }: Lesson, isOpening: boolean): boolean {
 
 function labelOf(lesson: Lesson, last: string, withIds: (words: string) => string): string {
   if (!lesson.isOpen) return last;
+  // The stop's own button names an act that comes only after the question.
+  if (lesson.index === askingStop(lesson) && !lesson.isAsking) return say.lesson.go;
   const [stop, next] = stopsOf(lesson).slice(lesson.index);
   const button = stop?.button?.trim() ?? '';
   if (button !== '') return tellStory(lesson.run.id, button);

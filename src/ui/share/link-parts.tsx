@@ -111,8 +111,7 @@ export function EmbedPart({ link }: { link: SharedLink }) {
   const { controller } = usePage();
   const title = useUi((state) => state.title);
   const [pane, setPane] = useState<EmbedView>('story');
-  const snippet =
-    link.embedded === '' ? '' : embedSnippet(link.embedded, link.isLesson ? 'story' : pane, title);
+  const snippet = link.text === '' ? '' : embedSnippet(link.text, link.isLesson ? 'story' : pane, title);
   return (
     <Part
       title={say.sharing.embed}

@@ -21,7 +21,6 @@ const Palette = late(async () => (await import('../actions/palette.tsx')).Palett
 // A first visit opens a story, which needs none of these.
 
 const BreakScreen = late(async () => (await import('../breaking/break-screen.tsx')).BreakScreen);
-const Chapter = lazy(async () => ({ default: (await import('../course/chapter.tsx')).Chapter }));
 const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
 const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).Path }));
 const HuntScreen = lazy(async () => ({ default: (await import('../hunt/hunt-screen.tsx')).HuntScreen }));
@@ -128,8 +127,6 @@ function CurrentScreen() {
   );
   return (
     <>
-      {screen.kind === 'chapter' &&
-        guarded(<Chapter key={screen.number} number={screen.number} />, hasLesson ? <HeaderBar /> : run)}
       {screen.kind === 'path' && guarded(<Path screen={screen} />, <HeaderBar />)}
       {screen.kind === 'run' && run}
       {rule === null && !isFramed && (
@@ -141,7 +138,7 @@ function CurrentScreen() {
   );
 }
 
-/** The list of chapters and stories. The run appears only when the list is closed without a choice. */
+/** The list of lessons and stories. The run appears only when the list is closed without a choice. */
 function CourseScreen() {
   const { store } = usePage();
   useEffect(() => {

@@ -43,12 +43,11 @@ function drawsBaseline(state: UiState, design: DesignId): boolean {
 }
 
 function wantedBy(state: UiState): Wanted | null {
-  const { scenario, commands, shown, episode, cursor, screen, phase, pendingSeek } = state;
+  const { scenario, commands, shown, episode, cursor, phase, pendingSeek } = state;
   const design = designOf(scenario);
   if (scenario === null || design === null || phase !== 'ready') return null;
-  // Only the picture of follower replication needs a baseline in a chapter or a trade-off.
-  if ((screen.kind === 'chapter' || state.tradeOff !== null) && design !== 'follower-replication')
-    return null;
+  // Only the picture of follower replication needs a baseline in a trade-off.
+  if (state.tradeOff !== null && design !== 'follower-replication') return null;
   if (!drawsBaseline(state, design)) return null;
   // What a disaster costs does not count from a click.
   const isSinceClick = design !== 'undo' && episode?.isMine === true && cursor < markedUntil(state);

@@ -18,14 +18,11 @@ export interface TimeWindow {
   readonly to: SimTime;
 }
 
-type Known = Pick<
-  UiState,
-  'scenario' | 'episode' | 'experiment' | 'showsWholeRun' | 'showsEnding' | 'screen' | 'frame'
->;
+type Known = Pick<UiState, 'scenario' | 'episode' | 'experiment' | 'showsWholeRun' | 'showsEnding' | 'frame'>;
 
-export function usualUs({ scenario, screen }: Known): number {
+export function usualUs({ scenario }: Known): number {
   const usual = clamp(VIEWER_US * (scenario?.rate ?? 1), US_PER_S, 30 * US_PER_S);
-  const design = screen.kind === 'chapter' ? null : designOf(scenario);
+  const design = designOf(scenario);
   return design === null || design === 'rawkv-cdc' ? usual : Math.max(usual, Math.min(4 * usual, DESIGN_US));
 }
 

@@ -2,7 +2,6 @@ import type { Frame } from '../../model/frame.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
-import { panesOfChapter } from '../../scenario/library/chapters.ts';
 import { designOf } from '../../scenario/library/design-of.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { stagingOf } from '../../scenario/library/staging.ts';
@@ -16,7 +15,7 @@ import { pointedPane } from './pointed-pane.ts';
 import type { UiState } from './store.ts';
 import { partOfView } from './tools.ts';
 import { txnStripOf, type TxnStrip } from './txn-strip.ts';
-import { framedLesson, stagedStop } from './lesson.ts';
+import { stagedStop } from './lesson.ts';
 
 /** What the story view shows now. Nothing else chooses a pane, a subject or a changefeed. */
 export interface Composition {
@@ -40,24 +39,18 @@ export interface Composition {
   readonly foldsUpstream: boolean;
 }
 
-/** The story's staging, with the panes that the open lesson or chapter chooses. */
-export function stagingOn(state: Pick<UiState, 'screen' | 'lesson'>, scenario: ScenarioDoc): Staging {
+/** The story's staging, with the panes that the open lesson chooses. */
+export function stagingOn(state: Pick<UiState, 'lesson'>, scenario: ScenarioDoc): Staging {
   return { ...stagingOf(scenario), ...panesOf(state) };
 }
 
-/** Where the stage's switch stands at first: in the story by itself, or in the lesson or chapter of `state`. */
-export function firstViewOf(
-  scenario: ScenarioDoc | null,
-  state?: Pick<UiState, 'screen' | 'lesson'>,
-): StageView {
+/** Where the stage's switch stands at first: in the story by itself, or in the lesson of `state`. */
+export function firstViewOf(scenario: ScenarioDoc | null, state?: Pick<UiState, 'lesson'>): StageView {
   return (state && panesOf(state))?.view ?? (scenario && stagingOf(scenario).view) ?? 'own';
 }
 
-function panesOf({ screen, lesson }: Pick<UiState, 'screen' | 'lesson'>): Panes | undefined {
-  if (lesson === null || framedLesson({ lesson }) === null)
-    return screen.kind === 'chapter'
-      ? panesOfChapter(screen.number, screen.phase)
-      : lesson?.panes.view && { view: lesson.panes.view };
+function panesOf({ lesson }: Pick<UiState, 'lesson'>): Panes | undefined {
+  if (lesson?.isOpen !== true) return lesson?.panes.view && { view: lesson.panes.view };
   const panes = { ...lesson.panes, ...stagedStop(lesson)?.panes };
   return { ...panes, hides: ['switch', ...(panes.hides ?? [])] };
 }
@@ -124,9 +117,9 @@ function showsDisaster({ is }: Subject, frame: Frame | null): boolean {
   return is === 'histories' && frame !== null && isUpstreamLost(frame);
 }
 
-/** The design whose verbs, chart and table the page shows. A chapter has its own task, and must not give its answer away. */
-export function shownDesign({ screen, scenario, opening }: UiState): DesignId | null {
-  return screen.kind === 'chapter' ? null : designOf(opening?.scenario ?? scenario);
+/** The design whose verbs, chart and table the page shows. */
+export function shownDesign({ scenario, opening }: UiState): DesignId | null {
+  return designOf(opening?.scenario ?? scenario);
 }
 
 /** TiCDC's chart and table have the worst lag of all changefeeds. With several, the usual chart shows the chosen one. */

@@ -5,11 +5,9 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { UiState } from './store.ts';
 
-/** A chapter's task is about its story's own writes, the builder sets a length itself, and a rehearsal has its result at its end. */
+/** The builder sets a length itself, and a rehearsal has its result at its end. */
 export function continuesIn({ screen, scenario }: UiState): ClickMode['continues'] {
-  return screen.kind === 'chapter' || screen.kind === 'builder' || isImported(scenario)
-    ? 'if-ended'
-    : 'always';
+  return screen.kind === 'builder' || isImported(scenario) ? 'if-ended' : 'always';
 }
 
 /**

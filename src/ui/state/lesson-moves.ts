@@ -9,6 +9,7 @@ import { say, tellStory } from '../strings/index.ts';
 import { firstViewOf } from './composition.ts';
 import type { Controller } from './controller.ts';
 import {
+  askingStop,
   changeLesson,
   closedAt,
   framedLesson,
@@ -18,6 +19,7 @@ import {
   stopsOf,
   type Lesson,
 } from './lesson.ts';
+import { finish } from './progress.ts';
 import { withoutBrokenRule } from './screen.ts';
 import type { UiState, UiStore } from './store.ts';
 import { NO_VERSIONS } from './versions.ts';
@@ -27,15 +29,16 @@ const MOTION_US = { least: 1.5 * US_PER_S, most: 4 * US_PER_S };
 /** Worker time for one portion of the search for a stop. */
 const SEARCH_MS = 30;
 
-/** Opens the lesson at a stop, or plays to it. A run that was changed is restored first. A later move replaces this one. */
+/** Opens the lesson at a stop or at the question after it, or plays to it. A run that was changed is restored first. A later move replaces this one. */
 export async function goToStop(
   controller: Controller,
   to: number,
-  how: 'play' | 'jump' = 'jump',
+  how: 'play' | 'jump' | 'ask' = 'jump',
 ): Promise<void> {
   const { store } = controller;
   const move = { to };
   const isWanted = () => store.getState().lesson?.move === move;
+  if (how !== 'play') changeLesson(store, { isAsking: how === 'ask' });
   await enter(controller, move);
   await findStop(controller, to, isWanted);
   const { lesson, reducedMotion } = store.getState();
@@ -56,8 +59,18 @@ export async function goToStop(
   // The new sentence comes with its finished picture.
   await controller.idle();
   if (!isWanted()) return;
-  changeLesson(store, { index, move: null, pace: [] });
+  arrive(store, lesson, index, how === 'ask');
   void workAhead(controller, index + 1, lesson.next);
+}
+
+function arrive(store: UiStore, lesson: Lesson, index: number, isAsking: boolean): void {
+  const { screen } = store.getState();
+  if (index === lesson.stops.length - 1) {
+    if (screen.kind === 'path') finish(screen);
+    else if (lesson.explainsScreen === true) finish('explain');
+  }
+  const guess = index === askingStop(lesson) + 1 ? lesson.guess : null;
+  changeLesson(store, { index, move: null, pace: [], isAsking, guess });
 }
 
 /** While the reader reads, finds the next stop, and then computes the next lesson up to its first picture. */
@@ -107,7 +120,7 @@ async function enter(controller: Controller, move: NonNullable<Lesson['move']>):
     lesson: { ...lesson, isOpen: true, move, press: null, pace: [] },
     screen: withoutBrokenRule(screen),
     ...NO_CHOICES,
-    stageView: firstViewOf(lesson.run, { screen, lesson }),
+    stageView: firstViewOf(lesson.run, { lesson }),
     tool: null,
     tradeOff: null,
     selection: null,

@@ -2,6 +2,7 @@ import { samePlain } from '../../base/same.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Question } from '../../scenario/library/lessons/questions.ts';
 import type { Stop } from '../../scenario/library/lessons/step.ts';
 import type { Panes } from '../../scenario/library/staging.ts';
 import { chosenIn, type Chosen } from '../../scenario/link/choices.ts';
@@ -18,7 +19,7 @@ export interface Lesson {
   readonly stops: readonly Stop[];
   readonly times: CaptionTimes;
   readonly panes: Panes;
-  /** It is made from a run's captions alone. Paths and chapters also choose their panes, and which acts their buttons name. */
+  /** It is made from a run's captions alone. Paths also choose their panes, and which acts their buttons name. */
   readonly isFromCaptions: boolean;
   /** False under Show everything. */
   readonly isOpen: boolean;
@@ -29,9 +30,14 @@ export interface Lesson {
   /** The newest press of a Your turn switch, each with an object of its own; null while the run rests at its stop. */
   readonly press: object | null;
   readonly pace: readonly Stretch[];
+  readonly question?: Question;
+  /** The question stands in the place of the stop's sentence. */
+  readonly isAsking: boolean;
+  /** The option that the reader chose, until they leave the stop that reveals the answer. */
+  readonly guess: string | null;
   /** What its author had chosen. */
   readonly chosen?: Chosen;
-  /** It is a path's last step, whose last button opens the whole page. */
+  /** It is a design's last step, whose last button opens the whole page. */
   readonly endsPath?: boolean;
   /** The lesson that follows. Its run is computed while this one rests. */
   readonly next?: Lesson;
@@ -60,6 +66,8 @@ export function lessonOf(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stops' |
     index: 0,
     move: { to: 0 },
     press: null,
+    isAsking: false,
+    guess: null,
     pace: [],
   };
 }
@@ -101,6 +109,11 @@ export function missedStops(lesson: Lesson): Stop[] {
 export function toldStop(lesson: Lesson): TimedStop | undefined {
   const stops = stopsOf(lesson).slice(0, lesson.index + 1);
   return lesson.move?.isUnsure === true || stops.some(({ isKnown }) => !isKnown) ? undefined : stops.at(-1);
+}
+
+/** The stop after which the question is asked, from 0; negative without a question. */
+export function askingStop(lesson: Lesson): number {
+  return stopsOf(lesson).findIndex(({ id }) => id === lesson.question?.before) - 1;
 }
 
 /** The stop that decides the picture. What a press reveals is there during its motion. */

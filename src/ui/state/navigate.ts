@@ -5,13 +5,12 @@ import { withBrokenRule, withHunt } from './screen.ts';
 import type { BuilderStart, HuntRequest } from './screen.ts';
 import type { UiStore } from './store.ts';
 
-/** The way back to a hunt, and a chapter's hold on the playhead, belong to the story that is left. */
+/** The way back to a hunt belongs to the story that is left. */
 export function openBuilder(store: UiStore, from: BuilderStart): void {
   store.setState({
     screen: { kind: 'builder', from },
     dialog: null,
     huntLeft: null,
-    holdAt: null,
     lesson: null,
   });
 }
@@ -21,7 +20,6 @@ export function openLayouts(store: UiStore, request: LayoutsRequest | null = nul
     screen: { kind: 'layouts', request },
     dialog: null,
     huntLeft: null,
-    holdAt: null,
     lesson: null,
   });
 }

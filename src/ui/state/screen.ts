@@ -1,7 +1,6 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { LayoutsRequest } from '../../scenario/layouts/presets.ts';
 import type { PathPlace } from '../../scenario/library/paths.ts';
-import type { ChapterPart, ChapterPhase } from '../../scenario/library/chapters.ts';
 
 /** Where a hunt searches: with one rule off, in one scenario, or in drawn scenarios and races. */
 export type HuntRequest =
@@ -16,18 +15,11 @@ export type BuilderStart = 'new' | 'open-run' | 'address';
 /** What fills the page. */
 export type Screen =
   | { readonly kind: 'run' }
-  /** The list of chapters and stories, with nothing behind it. */
+  /** The list of lessons and stories, with nothing behind it. */
   | { readonly kind: 'course' }
   /** A rule's story with the rule and without it, side by side. */
   | { readonly kind: 'break'; readonly rule: string }
-  /** A chapter of the course, from 1. Its last part breaks a rule. */
-  | {
-      readonly kind: 'chapter';
-      readonly number: number;
-      readonly phase: ChapterPhase;
-      readonly brokenRule: string | null;
-    }
-  /** A step of How it works. */
+  /** A step of the course. */
   | (PathPlace & { readonly kind: 'path'; readonly brokenRule: string | null })
   | { readonly kind: 'builder'; readonly from: BuilderStart }
   /** Without a request it shows the usual presets; `address`: the request is still being read. */
@@ -42,7 +34,7 @@ export function brokenRuleOf(screen: Screen): string | null {
   return screen.kind === 'break' ? screen.rule : null;
 }
 
-/** Breaks `rule`, or with null mends the broken one. A chapter or a step stays open either way. */
+/** Breaks `rule`, or with null mends the broken one. A step stays open either way. */
 export function withBrokenRule(screen: Screen, rule: string | null): Screen {
   if ('brokenRule' in screen) return { ...screen, brokenRule: rule };
   if (rule !== null) return { kind: 'break', rule };
@@ -64,15 +56,4 @@ export function hidesRun({ kind }: Screen): boolean {
 
 export function withoutBrokenRule(screen: Screen): Screen {
   return brokenRuleOf(screen) === null ? screen : withBrokenRule(screen, null);
-}
-
-export function withPhase(screen: Screen, phase: ChapterPhase): Screen {
-  return screen.kind === 'chapter' ? { ...screen, phase } : screen;
-}
-
-const PART_OF = { watching: 'watch', guessing: 'predict', guessed: 'predict', doing: 'do' } as const;
-
-export function partOfChapter(screen: Screen): ChapterPart {
-  if (screen.kind !== 'chapter') return 'watch';
-  return screen.brokenRule === null ? PART_OF[screen.phase] : 'break';
 }

@@ -7,7 +7,6 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import type { Language } from '../strings/index.ts';
 import type { Theme, ThemeChoice } from '../theme/theme.ts';
-import type { Stretch } from '../narration/pace.ts';
 import { RUN } from './screen.ts';
 import type { HuntRequest, Screen } from './screen.ts';
 import type { EmbedView } from './tools.ts';
@@ -66,10 +65,8 @@ export interface UiState extends RunState {
   readonly tradeOff: TradeOff | null;
   /** The hunt that the open run came from. */
   readonly huntLeft: HuntRequest | null;
-  /** Where playing stops, as at the question of a chapter. */
+  /** Where playing stops, while a script plays up to a moment. */
   readonly holdAt: SimTime | null;
-  /** What a chapter's own scene wants to show slowly. */
-  readonly slowMotion: readonly Stretch[];
 
   readonly dialog: DialogId | null;
   /** What the run that this one is compared with does differently: `--off R-SORT`. */
@@ -121,7 +118,6 @@ export const INITIAL: UiState = {
   huntLeft: null,
   holdAt: null,
   lesson: null,
-  slowMotion: [],
   heatBy: 'writes',
   diagram: { spanUs: 10_000, axis: 'time', hidden: [] },
   logFilter: { family: '', text: '', showsAll: false },

@@ -5,14 +5,16 @@ import { clicksIn, type Episode } from '../narration/episode.ts';
 import { narrate, type Narrative } from '../narration/narrate.ts';
 import { slowMotionOf, STEP_US, undoPace, type Stretch } from '../narration/pace.ts';
 import { progressOf, quietStretchOf, readingPaceOf } from '../narration/reading.ts';
+import { slowWrites } from '../narration/slow-writes.ts';
 import { stopsOf } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 
 /** The stretches in which the playhead slows down, speeds up or waits. */
 export function paceOf(state: UiState, episodes: readonly Episode[]): readonly Stretch[] {
-  const { holdAt, lesson, slowMotion } = state;
-  if (lesson?.isOpen === true) return [...lesson.pace, ...slowMotion];
+  const { holdAt, lesson, commands } = state;
+  if (lesson?.isOpen === true)
+    return [...lesson.pace, ...(lesson.panes.showsWrites ? slowWrites(commands) : [])];
   const hold = holdAt === null ? [] : [{ from: holdAt, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
   return [...hold, ...captionPace(state), ...stepPace(state, episodes)];
 }
@@ -20,8 +22,7 @@ export function paceOf(state: UiState, episodes: readonly Episode[]): readonly S
 function stepPace(state: UiState, episodes: readonly Episode[]): readonly Stretch[] {
   const { scenario, rate, skipped, episode, experiment, followed, frame, cursor } = state;
   if (scenario === null || !isPaced(state, scenario)) return [];
-  // A scene has no steps to wait for.
-  if (state.tracedFrom === Infinity || state.slowMotion.length > 0) return writtenPace(state, scenario);
+  if (state.tracedFrom === Infinity) return writtenPace(state, scenario);
   // The playhead stops at the next episode for one frame, so that it does not run past its first steps.
   const next = episodes.find(({ from }) => from > cursor)?.from;
   const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
@@ -59,15 +60,12 @@ function captionPace(state: UiState): readonly Stretch[] {
   return readingPaceOf(scenario, marks, captionTimes, cursor, rate, captionsFrom(state));
 }
 
-/** The pace that needs no episode: a scene's slow motion, and fast-forward between a story's written captions. */
+/** The pace that needs no episode: fast-forward between a story's written captions. */
 function writtenPace(state: UiState, scenario: ScenarioDoc): readonly Stretch[] {
-  const { skipped, slowMotion, marks, cursor } = state;
+  const { skipped, marks, cursor } = state;
   if (skipped) return [];
-  const quiet =
-    state.tracedFrom === Infinity
-      ? quietStretchOf(scenario, progressOf(scenario, marks, cursor, captionsFrom(state)))
-      : [];
-  return [...slowMotion, ...quiet, ...undoPace(state.frame?.undo)];
+  const quiet = quietStretchOf(scenario, progressOf(scenario, marks, cursor, captionsFrom(state)));
+  return [...quiet, ...undoPace(state.frame?.undo)];
 }
 
 function isPaced({ rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {

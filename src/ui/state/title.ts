@@ -1,3 +1,4 @@
+import type { PathId } from '../../scenario/library/paths.ts';
 import { say, tellStory } from '../strings/index.ts';
 import type { UiState } from './store.ts';
 
@@ -6,5 +7,9 @@ export function titleOf({ screen, scenario, opening }: UiState): string {
   const run = opening?.scenario ?? scenario;
   if (screen.kind !== 'path') return tellStory(run?.id, run?.title ?? '');
   const { design, step } = screen;
-  return `${say.stories.designs[design].name} · ${Object.values(say.paths.steps[design])[step - 1]}`;
+  return `${pathName(design)} · ${Object.values(say.paths.steps[design])[step - 1]}`;
+}
+
+export function pathName(path: PathId): string {
+  return (path === 'basics' ? say.course.basics : say.stories.designs[path]).name;
 }

@@ -26,7 +26,7 @@ export function leaveTradeOff(store: UiStore): void {
   store.setState({ tradeOff: null });
 }
 
-/** A chapter has its own task, a path leads there from its last step, and an imported cluster has no load. */
+/** A path leads there from its last step, and an imported cluster has no load. */
 export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
   return (
     screen.kind === 'run' &&

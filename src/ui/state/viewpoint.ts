@@ -1,11 +1,10 @@
-import { samePlain } from '../../base/same.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Address } from '../../scenario/link/address.ts';
 import { chosenIn, type Chosen } from '../../scenario/link/choices.ts';
 import { NO_VIEWPOINT, type Viewpoint } from '../../scenario/link/viewpoint.ts';
 import { firstViewOf } from './composition.ts';
 import { framedLesson, isReadersTurn, isUntouched, stopsOf, type Lesson } from './lesson.ts';
-import { brokenRuleOf, partOfChapter } from './screen.ts';
+import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 import { hasOwnView, isToolOpen } from './tools.ts';
 
@@ -21,8 +20,7 @@ export function viewpointOf(state: UiState, usualView = firstViewOf(state.scenar
     selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
     ...(isToolOpen(state, 'variant') && compared !== '' && { versus: compared }),
     ...(tool === null ? { look: lesson === null ? 'story' : 'lesson' } : { look: 'instruments', tool }),
-    // A chapter has other stops than its run.
-    ...(lesson !== null && screen.kind !== 'chapter' && stopOf(lesson)),
+    ...(lesson !== null && stopOf(lesson)),
     ...wayBackOf(state),
     // A stop may have switched to the changefeed that it points at.
     ...choicesOf(lesson === null ? state : { ...state, changefeed: null, ...lesson.chosen }, usualView),
@@ -62,22 +60,9 @@ export function lessonAddress(state: UiState): Address | null {
   const viewpoint = lesson.isOpen
     ? { ...NO_VIEWPOINT, ...stopOf(lesson) }
     : viewpointOf(state, firstViewOf(lesson.run, state));
-  if (screen.kind === 'path') return { kind: 'path', design: screen.design, step: screen.step, viewpoint };
+  const asked = lesson.isOpen && lesson.isAsking && ({ isQuestion: true } as const);
+  if (screen.kind === 'path')
+    return { kind: 'path', design: screen.design, step: screen.step, viewpoint, ...asked };
   const isExplaining = lesson.explainsScreen === true && screen.kind === 'run' && state.tradeOff === null;
   return isExplaining ? { kind: 'explain', viewpoint } : null;
-}
-
-/** The address of the open chapter's part. It has no guess, since that is for the recipient to make. */
-export function chapterAddress({ screen, lesson }: UiState): Address | null {
-  if (screen.kind !== 'chapter') return null;
-  const part = partOfChapter(screen);
-  const stop = (lesson?.index ?? 0) + 1;
-  return { kind: 'chapter', number: screen.number, ...(part === 'watch' ? stop > 1 && { stop } : { part }) };
-}
-
-/** A chapter in which nothing was done is shared as the chapter, not as its run. */
-export function sharedChapter(state: UiState): Address | null {
-  return state.tool === null && samePlain(state.commands, state.scenario?.commands)
-    ? chapterAddress(state)
-    : null;
 }

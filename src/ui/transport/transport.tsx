@@ -110,7 +110,7 @@ export function Offers({ state, narrative }: { state: UiState; narrative: Narrat
           {words.undo}
         </button>
       )}
-      {frame !== null && canContinue(frame) && state.screen.kind !== 'chapter' && (
+      {frame !== null && canContinue(frame) && (
         <button
           type="button"
           className="btn"

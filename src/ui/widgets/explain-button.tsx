@@ -1,9 +1,16 @@
+import type { PathId } from '../../scenario/library/paths.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { isFinished, nextStep } from '../state/progress.ts';
+import { pathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
+import { PathLink } from './path-link.tsx';
 
+/** The first screen's yellow button. After Explain this screen, it offers the next unfinished lesson. */
 export function ExplainButton() {
   const page = usePage();
   const isReady = useUi(({ phase, opening }) => phase === 'ready' && opening === null);
+  const next = isFinished('explain') ? nextStep() : undefined;
+  if (next !== undefined) return <NextLesson path={next.design} />;
   return (
     <button
       type="button"
@@ -15,5 +22,13 @@ export function ExplainButton() {
       {say.header.explain}
       <small className="max-[900px]:hidden">{say.header.explainTakes}</small>
     </button>
+  );
+}
+
+export function NextLesson({ path }: { path: PathId }) {
+  return (
+    <PathLink design={path} className="btn explain">
+      <span className="truncate">{say.course.next(pathName(path))}</span>
+    </PathLink>
   );
 }

@@ -1,21 +1,21 @@
 import type { ReactNode } from 'react';
-import type { DesignId } from '../../scenario/library/designs.ts';
-import { stepHref } from '../../scenario/library/paths.ts';
+import { stepHref, type PathId } from '../../scenario/library/paths.ts';
 import { usePage } from '../state/context.ts';
+import { nextStep } from '../state/progress.ts';
 import { say } from '../strings/index.ts';
 
-/** Leads to the first step of How it works. */
+/** Leads to a path's first unfinished step, or else to its beginning. */
 export function PathLink({
   design,
   className,
   children = say.paths.title,
 }: {
-  design: DesignId;
+  design: PathId;
   className: string;
   children?: ReactNode;
 }) {
   const page = usePage();
-  const place = { design, step: 1 };
+  const place = nextStep([design]) ?? { design, step: 1 };
   return (
     <a
       className={className}

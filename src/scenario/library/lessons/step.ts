@@ -18,17 +18,18 @@ export interface Stop extends Beat {
 }
 
 /** Replaces fields of each of a story's workloads. A picture needs fewer writes than a measurement. */
-type Load = Partial<Record<'threads' | 'thinkUs' | 'valueBytes' | 'endAtUs', number>>;
+type Load = Partial<Record<'accounts' | 'threads' | 'thinkUs' | 'valueBytes' | 'endAtUs', number>>;
 
 export type PathStep = { readonly panes?: Panes; readonly stops: readonly Stop[] } & (
   | {
       readonly story: StoryId;
       readonly off?: string;
       readonly load?: Load;
-      readonly sets?: Partial<Pick<ScenarioDoc, 'untilUs' | 'workload'>>;
+      readonly sets?: Partial<Pick<ScenarioDoc, 'commands' | 'untilUs' | 'workload'>>;
       readonly adds?: readonly ScenarioCommand[];
       readonly drops?: ScenarioCommand['do'];
     }
+  | { readonly run: ScenarioDoc }
   /** The rule's own story, with the rule off. */
   | { readonly rule: string }
 );

@@ -1,6 +1,9 @@
-import { ChevronRight } from 'lucide-react';
+import { Check, ChevronRight } from 'lucide-react';
 import { DESIGN_IDS, DESIGNS } from '../../../scenario/library/designs.ts';
 import type { DesignId } from '../../../scenario/library/designs.ts';
+import { stepsOf, type PathId } from '../../../scenario/library/paths.ts';
+import { usePage } from '../../state/context.ts';
+import { isFinished, nextStep } from '../../state/progress.ts';
 import { say } from '../../strings/index.ts';
 import { RECORDING } from '../../subjects/recorded.ts';
 import { DesignSource } from '../../widgets/design-source.tsx';
@@ -17,19 +20,42 @@ interface Handlers {
   readonly onList: (design: DesignId) => void;
 }
 
-/** The five designs, each with its recorded result beside its alternative's. */
+/** The course: Basics, and then the five designs, each with its recorded result beside its alternative's. */
 export function DesignCards(handlers: Handlers) {
+  const page = usePage();
+  const { title, about, finished, basics, begin } = say.course;
   return (
     <section aria-labelledby="designs-title">
       <div className="gallery-heading">
-        <h3 id="designs-title">{say.stories.fiveDesigns}</h3>
-        <p>{say.stories.aboutDesigns}</p>
+        <h3 id="designs-title">{title}</h3>
+        <p>{nextStep() === undefined ? finished : about}</p>
       </div>
-      <ul className="design-cards">
+      <ol className="design-cards">
+        <li>
+          <button
+            type="button"
+            className="design-opener"
+            onClick={() => page.openStep({ design: 'basics', step: 1 })}
+          >
+            <Thumbnail id="one-write" />
+            <span className="design-words">
+              <b>{basics.name}</b>
+              <span className="chart-voice">{basics.question}</span>
+              <span className="design-figure">{basics.about}</span>
+            </span>
+          </button>
+          <Progress path="basics" label={begin} />
+          <div className="design-foot">
+            <button type="button" onClick={() => page.openFragment('#/explain')}>
+              {say.header.explain}
+              <ChevronRight size={12} aria-hidden="true" />
+            </button>
+          </div>
+        </li>
         {DESIGN_IDS.map((design) => (
           <Card key={design} design={design} {...handlers} />
         ))}
-      </ul>
+      </ol>
     </section>
   );
 }
@@ -58,9 +84,7 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
           </span>
         </span>
       </button>
-      <PathLink design={design} className="btn btn-ink design-path">
-        {say.paths.title}
-      </PathLink>
+      <Progress path={design} label={say.paths.title} />
       <div className="design-foot">
         <DesignSource design={design} />
         <button type="button" aria-label={say.stories.storiesOf(words.name)} onClick={() => onList(design)}>
@@ -69,5 +93,22 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
         </button>
       </div>
     </li>
+  );
+}
+
+/** The way into a path, with its finished steps. That of the next lesson is yellow. */
+function Progress({ path, label }: { path: PathId; label: string }) {
+  const steps = stepsOf(path);
+  const [done, all] = [steps.filter(isFinished).length, steps.length];
+  const look = nextStep()?.design === path ? 'explain' : 'btn-ink';
+  const onward = done === all ? say.lesson.again : say.lesson.go;
+  return (
+    <PathLink design={path} className={`btn design-path ${done === all ? '' : look}`}>
+      {done === 0 ? label : onward}
+      <small aria-hidden="true">
+        {done === all ? <Check size={15} className="text-ok" /> : `${done}/${all}`}
+      </small>
+      <span className="sr-only">{say.course.progress(done, all)}</span>
+    </PathLink>
   );
 }

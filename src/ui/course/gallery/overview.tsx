@@ -1,18 +1,15 @@
 import { useRef, useState } from 'react';
 import type { DesignId } from '../../../scenario/library/designs.ts';
 import type { Found } from '../../../scenario/library/search.ts';
-import { useUi } from '../../state/context.ts';
 import { say } from '../../strings/index.ts';
-import { CourseCards, CourseStrip } from '../chapters.tsx';
 import { DesignCards } from './design-cards.tsx';
 import { designFilter, topicFilters } from './filters.ts';
 import type { Filter } from './filters.ts';
 import { StoryList } from './story-list.tsx';
 import { foldVariations } from './variations.ts';
 
-/** The gallery while nothing is typed: the five designs, the course, and the library one topic at a time. */
+/** The gallery while nothing is typed: the course, and the library one topic at a time. */
 export function Overview({ all, onOpen }: { all: readonly Found[]; onOpen: (story: string) => void }) {
-  const isCourse = useUi(({ screen }) => screen.kind === 'course');
   const [topics] = useState(() => topicFilters(all));
   const [chosen, setChosen] = useState(topics[0]);
   const library = useRef<HTMLDivElement>(null);
@@ -31,9 +28,7 @@ export function Overview({ all, onOpen }: { all: readonly Found[]; onOpen: (stor
   };
   return (
     <>
-      {isCourse && <CourseCards />}
       <DesignCards onOpen={onOpen} onList={listDesign} />
-      {!isCourse && <CourseStrip />}
       <div ref={library} className="gallery-library">
         <fieldset aria-label={say.stories.topics}>
           {topics.map((topic) => (

@@ -8,10 +8,10 @@ export const mechanisms = {
     title: 'How it works',
     of: (design: string) => `${design}: how it works`,
     nextStep: (name: string) => `Next: ${name}`,
-    nextDesign: 'Next design',
     steps: {
+      basics: { 1: 'Write', 2: 'Power cut', 3: 'Election', 4: 'Votes', 5: 'Split', 6: 'Merge' },
       'rawkv-cdc': { 1: 'Problem', 2: 'Max ts', 3: 'Break it', 4: 'The test', 5: 'Result' },
-      ticdc: { 1: 'Problem', 2: 'Sorter', 3: 'Break it', 4: 'Sinks', 5: 'Result' },
+      ticdc: { 1: 'Problem', 2: 'Sorter', 3: 'Break it', 4: 'Sinks', 5: 'Result', 6: 'Replay' },
       undo: { 1: 'Problem', 2: 'TSO map', 3: 'Undo', 4: 'Break it', 5: 'Result' },
       'partial-checkpoints': { 1: 'Problem', 2: 'Epochs', 3: 'Break it', 4: 'Failure', 5: 'Result' },
       'follower-replication': { 1: 'Problem', 2: 'Agent', 3: 'Failure', 4: 'Break it', 5: 'Result' },

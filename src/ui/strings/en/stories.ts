@@ -19,7 +19,6 @@ export const stories = {
       `There is also an action ${id}. To try it in a story, type it into “Find an action”.`,
     bestFirst: 'The best match comes first.',
     fiveDesigns: 'Five designs',
-    aboutDesigns: 'Each runs beside its alternative. The figures are simulated, on Fast timers.',
     itsStories: 'Its stories',
     storiesOf: (design: string) => `Its stories: ${design}`,
     inOrder: 'Its stories, in the order of watching.',

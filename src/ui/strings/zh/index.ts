@@ -16,7 +16,7 @@ export const cataloguesZh: Catalogues = {
   keywords: KEYWORDS_ZH,
   story(id, text) {
     const scenario = libraryDoc(id);
-    if (scenario === null || !isStoryId(id)) return undefined;
+    if (scenario === null || !isStoryId(id)) return LESSONS_ZH.get(text);
     const zh = STORIES_ZH[id];
     if (text === scenario.title) return zh.title;
     if (text === scenario.shows) return zh.shows;

@@ -1,32 +1,38 @@
-import { CHAPTERS } from '../../../../scenario/library/chapters.ts';
-import { DESIGN_IDS, type DesignId } from '../../../../scenario/library/designs.ts';
-import { CHAPTER_STOPS } from '../../../../scenario/library/lessons/chapters.ts';
+import { QUESTIONS, type QuestionId } from '../../../../scenario/library/lessons/questions.ts';
 import type { Stop } from '../../../../scenario/library/lessons/step.ts';
 import { labelsOf } from '../../../../scenario/library/lessons/switches.ts';
 import { THIS_SCREEN } from '../../../../scenario/library/lessons/this-screen.ts';
 import { PATHS } from '../../../../scenario/library/path-runs.ts';
-import { chapters } from './chapters.ts';
+import { PATH_IDS, type PathId } from '../../../../scenario/library/paths.ts';
+import { basics } from './basics.ts';
 import { followerReplication } from './follower-replication.ts';
 import { partialCheckpoints } from './partial-checkpoints.ts';
+import { questions } from './questions.ts';
 import { rawkvCdc } from './rawkv-cdc.ts';
 import { thisScreen } from './this-screen.ts';
 import { ticdc } from './ticdc.ts';
+import { ticdcReplay } from './ticdc-replay.ts';
 import { undo } from './undo.ts';
 
 /** Each stop's caption, and then its switches' labels or its button, by the stop's id. An answer has the key `<id>/<kind>`. */
 type Translated = Readonly<Record<string, readonly string[]>>;
 
-const STOPS: Readonly<Record<DesignId, Translated>> = {
+const STOPS: Readonly<Record<PathId, Translated>> = {
+  basics,
   'rawkv-cdc': rawkvCdc,
-  ticdc,
+  ticdc: { ...ticdc, ...ticdcReplay },
   undo,
   'partial-checkpoints': partialCheckpoints,
   'follower-replication': followerReplication,
 };
 
+function paired(english: readonly (string | undefined)[], chinese: readonly string[] = []) {
+  return english.map((text, i) => [text, chinese[i]] as const);
+}
+
 function pairsOf(stops: readonly Stop[], chinese: Translated) {
   return stops.flatMap(({ id, caption, switches = [], button, answers }) => [
-    ...[caption, ...switches.flatMap(labelsOf), button].map((text, i) => [text, chinese[id]?.[i]] as const),
+    ...paired([caption, ...switches.flatMap(labelsOf), button], chinese[id]),
     ...Object.entries(answers?.sentences ?? {}).map(
       ([kind, text]) => [text, chinese[`${id}/${kind}`]?.[0]] as const,
     ),
@@ -35,8 +41,16 @@ function pairsOf(stops: readonly Stop[], chinese: Translated) {
 
 /** The Chinese of each English text of a built-in lesson. */
 export const LESSONS_ZH: ReadonlyMap<string | undefined, string | undefined> = new Map([
-  ...DESIGN_IDS.flatMap((design) => PATHS[design].flatMap(({ stops }) => pairsOf(stops, STOPS[design]))),
-  ...CHAPTERS.flatMap(({ id }) => pairsOf(CHAPTER_STOPS[id], chapters[id])),
+  ...PATH_IDS.flatMap((path) => PATHS[path].flatMap(({ stops }) => pairsOf(stops, STOPS[path]))),
+  ...PATHS.basics.flatMap((step) =>
+    'run' in step ? paired([step.run.title, step.run.shows], STOPS.basics[step.run.id]) : [],
+  ),
+  ...(Object.keys(QUESTIONS) as QuestionId[]).flatMap((id) => [
+    [QUESTIONS[id].asks, questions[id].asks] as const,
+    ...Object.entries(QUESTIONS[id].options).flatMap(([option, texts]) =>
+      paired(texts, questions[id].options[option]),
+    ),
+  ]),
   ...pairsOf(THIS_SCREEN.stops, thisScreen.stops),
   [THIS_SCREEN.run.title, thisScreen.title],
   [THIS_SCREEN.run.shows, thisScreen.shows],

@@ -9,10 +9,10 @@ export const mechanisms: Said<typeof english> = {
     title: '工作原理',
     of: (design) => `${design}：工作原理`,
     nextStep: (name) => `下一步：${name}`,
-    nextDesign: '下一个设计',
     steps: {
+      basics: { 1: '写入', 2: '断电', 3: '选举', 4: '投票', 5: '分裂', 6: '合并' },
       'rawkv-cdc': { 1: '问题', 2: 'Max ts', 3: '反例', 4: '验证', 5: '结果' },
-      ticdc: { 1: '问题', 2: 'Sorter', 3: '反例', 4: 'Sink', 5: '结果' },
+      ticdc: { 1: '问题', 2: 'Sorter', 3: '反例', 4: 'Sink', 5: '结果', 6: '重放' },
       undo: { 1: '问题', 2: 'TSO 映射', 3: 'Undo', 4: '反例', 5: '结果' },
       'partial-checkpoints': { 1: '问题', 2: 'Epoch', 3: '反例', 4: '故障', 5: '结果' },
       'follower-replication': { 1: '问题', 2: 'Agent', 3: '故障', 4: '反例', 5: '结果' },

@@ -18,7 +18,6 @@ export const stories: Said<typeof english> = {
     action: (id) => `另有操作 ${id}，可在故事中通过“查找操作”试用。`,
     bestFirst: '按相关度排序。',
     fiveDesigns: '五个设计',
-    aboutDesigns: '每个设计都与替代方案对比运行。数据来自模拟，使用快速定时器。',
     itsStories: '相关故事',
     storiesOf: (design) => `相关故事：${design}`,
     inOrder: '相关故事，按建议的观看顺序排列。',

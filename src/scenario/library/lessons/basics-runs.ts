@@ -1,0 +1,35 @@
+import { WATCHABLE_CONFIG } from '../../document/defaults.ts';
+import { at, DRILL_LOAD } from '../drill.ts';
+import { scenarioOf } from '../story.ts';
+
+/** Every story with an election or a merge has a complication. These two runs have none, and one writer. */
+const PLAIN = {
+  config: WATCHABLE_CONFIG,
+  workload: [{ ...DRILL_LOAD, threads: 1, readPercent: 0, startAtUs: 0, endAtUs: at(7) }],
+  untilUs: at(8),
+  rate: 0.2,
+};
+
+export const ELECTION = scenarioOf({
+  ...PLAIN,
+  id: 'basics-election',
+  title: 'An election',
+  shows:
+    'The leader of a Region dies. The other stores elect a new one, which the old one follows when it returns.',
+  seed: 2,
+  cluster: { splitKeys: [] },
+  commands: [
+    { at: at(1.6), do: 'kill', process: 'store-1' },
+    { at: at(4), do: 'restart', process: 'store-1' },
+  ],
+});
+
+export const MERGE = scenarioOf({
+  ...PLAIN,
+  id: 'basics-merge',
+  title: 'A merge',
+  shows: 'A Region stops taking writes, and its neighbour takes over its keys.',
+  seed: 1,
+  cluster: { splitKeys: ['m'] },
+  commands: [{ at: at(2), do: 'mergeRegion', region: 1 }],
+});

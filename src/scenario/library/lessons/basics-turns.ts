@@ -1,0 +1,140 @@
+import type { Action } from '../../../model/command.ts';
+import type { Frame, RegionRow } from '../../../model/frame.ts';
+import type { ScenarioCommand } from '../../document/document.ts';
+import { at, DRILL_LOAD } from '../drill.ts';
+import { answers } from './answer.ts';
+import type { Stop } from './step.ts';
+import { killSwitch, type Switch } from './switches.ts';
+
+type Turn = Pick<Stop, 'switches' | 'answers'>;
+
+const STORES = [1, 2, 3];
+/** A phone has no room for more columns. */
+const REGIONS_MAX = 4;
+/** At full speed, a write would time out and an election pass before their sentences are read. */
+const RATES = { write: 0.05, election: 0.3 };
+
+/** A continued run without a load would get writers, which the scene does not draw. */
+export const IDLE_READER = {
+  ...DRILL_LOAD,
+  threads: 1,
+  readPercent: 100,
+  startAtUs: at(7),
+  endAtUs: 0,
+  thinkUs: at(5),
+};
+
+const writesIn = (past: readonly ScenarioCommand[]) => past.filter((each) => each.do === 'put').length;
+
+export const DISK_TURN: Turn = {
+  switches: [
+    ...STORES.map((store): Switch => ({
+      label: `Stall disk ${store}`,
+      offLabel: `Free disk ${store}`,
+      on: [{ do: 'fault', id: `disk-${store}`, fault: 'stall-disk', with: { process: `store-${store}` } }],
+      off: [{ do: 'heal', id: `disk-${store}` }],
+    })),
+    {
+      label: 'Write',
+      does: ({ outcome: { service } }, past) =>
+        service.answered + service.failed < writesIn(past)
+          ? []
+          : [{ do: 'put', key: 'a', value: String(writesIn(past) + 1) }],
+    },
+  ],
+  answers: answers(
+    {
+      waits:
+        'Yes: with {stalled} disks stalled, a={value} reaches **no majority**, so the client waits. Free a disk, and watch the count.',
+      stalled:
+        '{stalled} of the three disks are stalled, but **the client** has no write under way. Now write.',
+      answered:
+        'The client has its OK for a={value}, because **a majority of disks** has it. One stalled disk cannot stop a write.',
+    },
+    ({ faults, peers, outcome: { service } }, past) => {
+      const figures = { stalled: faults.length, value: writesIn(past) };
+      const told = { figures, points: 'write:count', rate: RATES.write };
+      const isAnswered = service.answered === figures.value;
+      if (faults.length < 2)
+        return isAnswered && past.at(-1)?.do !== 'fault' ? { ...told, kind: 'answered' } : null;
+      if (isAnswered) return { ...told, kind: 'stalled', points: 'write:client' };
+      const committed = Math.max(...peers.map(({ commit }) => commit));
+      const isShort =
+        peers.some(({ last }) => last > committed) &&
+        peers.filter(({ persisted }) => persisted > committed).length < 2;
+      return isShort && service.waiting > 0 ? { ...told, kind: 'waits' } : null;
+    },
+  ),
+};
+
+export const ELECTION_TURN: Turn = {
+  switches: STORES.map((store) => killSwitch(`store ${store}`, `store-${store}`)),
+  answers: answers(
+    {
+      dark: 'All three stores are down, but their disks still hold **the Region**. Restart two, and they will elect a leader.',
+      alone:
+        'No: **store {store}** is one of three, which is no majority. Alone, it can neither win an election nor commit a write.',
+      electing:
+        '**The Region** has no leader, but {running} stores are enough to elect one. They wait for a timer to run out.',
+      led: '**Store {store} leads**, elected for term {term}. It can commit writes, because {running} running stores of three are a majority.',
+    },
+    ({ stores, peers }) => {
+      const up = stores.filter(({ health }) => health === 'up').map(({ id }) => id);
+      const [first, running] = [up[0], up.length];
+      if (first === undefined) return { kind: 'dark', points: 'region:1' };
+      if (running === 1) return { kind: 'alone', figures: { store: first }, points: `peer:1@${first}` };
+      const leader = peers.find(({ role, store }) => role === 'leader' && up.includes(store));
+      if (leader === undefined)
+        return { kind: 'electing', figures: { running }, points: 'region:1', rate: RATES.election };
+      const { store, term } = leader;
+      return { kind: 'led', figures: { store, term, running }, points: `peer:1@${store}` };
+    },
+  ),
+};
+
+export const REGION_TURN: Turn = {
+  switches: [
+    operator('Split', (regions) => {
+      const largest = regions.filter(({ hasTwoKeys }) => hasTwoKeys).sort((a, b) => b.keys - a.keys)[0];
+      return largest && regions.length < REGIONS_MAX ? [{ do: 'splitRegion', region: largest.id }] : [];
+    }),
+    operator('Merge', ([first, second]) =>
+      first && second ? [{ do: 'mergeRegion', region: first.id }] : [],
+    ),
+    operator('Move a leader', (regions) => {
+      const ledBy = (store: number) => regions.filter(({ leader }) => leader === store);
+      const [idlest = 0, , busiest = 0] = STORES.toSorted((a, b) => ledBy(a).length - ledBy(b).length);
+      const [moved] = ledBy(busiest);
+      return moved ? [{ do: 'transferLeader', region: moved.id, store: idlest }] : [];
+    }),
+  ],
+  answers: answers(
+    {
+      one: '**One Region** has all keys, so its leader, store {store}, takes every write. Only a split makes room for more leaders.',
+      together:
+        'There are {regions} Regions, but **store {store}** leads them all. A split alone moves no leader.',
+      idle: 'Two stores lead the {regions} Regions, and **store {store}** only follows. It needs a Region’s leader moved to it.',
+      spread:
+        'Yes: every store leads some of **the {regions} Regions**, so all three take writes. That is how a cluster spreads its load.',
+    },
+    (frame) => {
+      if (!isSettled(frame)) return null;
+      const regions = frame.regions.length;
+      const leaders = new Set(frame.regions.map(({ leader }) => leader));
+      const store = STORES.find((each) => leaders.has(each) === (leaders.size === 1)) ?? 0;
+      const figures = { regions, store };
+      if (regions === 1 || leaders.size === 3)
+        return { kind: regions === 1 ? 'one' : 'spread', figures, points: 'stage:regions' };
+      return { kind: leaders.size === 1 ? 'together' : 'idle', figures, points: `store:${store}` };
+    },
+  ),
+};
+
+/** One change at a time, so that each press acts on the Regions that the reader sees. */
+function operator(label: string, on: (regions: readonly RegionRow[]) => readonly Action[]): Switch {
+  return { label, does: (frame) => (isSettled(frame) ? on(frame.regions) : []) };
+}
+
+function isSettled({ regions, pd }: Frame): boolean {
+  return regions.every(({ leader }) => leader !== 0) && pd.every(({ operators }) => operators.length === 0);
+}

@@ -1,0 +1,65 @@
+import { at as us } from '../drill.ts';
+import { A_WRITES } from '../queue-parts.ts';
+import { at, PICTURE_ALONE, type PathStep } from './step.ts';
+
+/** TiCDC's last step. It tells its story sooner and with a smaller bank, so that it is quick to open. */
+export const REPLAY: PathStep = {
+  story: 'sql-sink',
+  load: { accounts: 10, threads: 2, thinkUs: us(0.08), endAtUs: us(4.5) },
+  sets: {
+    commands: [
+      { ...A_WRITES, at: us(1) },
+      {
+        at: us(2.5),
+        do: 'fault',
+        id: 'slow',
+        fault: 'slow-disk',
+        with: { process: 'mysql-1', addUs: us(0.25) },
+      },
+      { at: us(4), do: 'kill', process: 'capture-a' },
+    ],
+  },
+  panes: { hides: PICTURE_ALONE, conceals: ['repeats'] },
+  stops: [
+    {
+      id: 'tiles',
+      on: at(2.2),
+      caption:
+        'This changefeed copies a bank’s database to MySQL. **Each tile** is a transaction that has arrived there, with one or more whole transfers.',
+      points: 'sink:tapes',
+    },
+    {
+      id: 'balances',
+      on: at(2.49),
+      caption:
+        'The bars are the balances in MySQL. Transfers only move money, so a reader who adds them up gets **1,000**.',
+      points: 'sink:sum',
+      button: 'Slow MySQL’s disk',
+    },
+    {
+      id: 'queued',
+      on: at(3.99),
+      caption:
+        'MySQL’s disk has become slow. Rows queue up in **capture A**, and the copy falls further behind.',
+      points: 'process:capture-a',
+      button: 'Kill capture A',
+    },
+    {
+      id: 'replayed',
+      on: at(8.111),
+      caption:
+        'Capture B resumes at the checkpoint, and replays transfers that had already arrived. Old balances overwrite newer ones, so **the sum is wrong**.',
+      points: 'sink:sum',
+      button: 'Finish the replay',
+      panes: { conceals: [] },
+    },
+    {
+      id: 'healed',
+      on: at(10.111),
+      caption:
+        'The replay has caught up, and the sum is **1,000** again. TiCDC delivers every change at least once, but not exactly once.',
+      points: 'sink:sum',
+      panes: { conceals: [] },
+    },
+  ],
+};

@@ -1,0 +1,44 @@
+import { designListing } from '../../scenario/library/designs.ts';
+import { FORMER_CHAPTERS } from '../../scenario/library/former-chapters.ts';
+import { PATH_IDS, stepsOf, type PathId, type PathPlace } from '../../scenario/library/paths.ts';
+import { browserStorage } from '../storage/storage.ts';
+import type { UiState } from './store.ts';
+
+const KEY = 'raftide.course';
+
+/** A step, or Explain this screen. It is finished once the reader has seen its last stop in this browser. */
+type Part = PathPlace | 'explain';
+
+const nameOf = (part: Part) => (part === 'explain' ? part : `${part.design}/${part.step}`);
+const stored = () => browserStorage.get(KEY)?.split(' ') ?? [];
+
+export function finish(part: Part): void {
+  browserStorage.set(KEY, [...new Set([...stored(), nameOf(part)])].join(' '));
+}
+
+export function isFinished(part: Part): boolean {
+  const names = stored();
+  const covered = FORMER_CHAPTERS.filter(({ id }) => names.includes(id)).flatMap(({ design, covers }) =>
+    covers.map((step) => nameOf({ design, step })),
+  );
+  return [...names, ...covered].includes(nameOf(part));
+}
+
+/** The first unfinished step of these paths. */
+export function nextStep(paths: readonly PathId[] = PATH_IDS): PathPlace | undefined {
+  return paths.flatMap(stepsOf).find((step) => !isFinished(step));
+}
+
+/** Where a path's ending leads: to the following path, and after the last to one that was left out. */
+export function stepAfter(path: PathId): PathPlace | undefined {
+  const design = PATH_IDS[PATH_IDS.indexOf(path) + 1];
+  return design === undefined ? nextStep(PATH_IDS.slice(0, -1)) : { design, step: 1 };
+}
+
+/** A design's trade-off follows its path, so it leads on for a reader who has seen that path's end. */
+export function lessonAfterTradeOff({ tradeOff, scenario }: UiState): PathId | undefined {
+  const design = tradeOff === null ? undefined : designListing(scenario?.id ?? '');
+  return design !== undefined && stepsOf(design).slice(-1).every(isFinished)
+    ? stepAfter(design)?.design
+    : undefined;
+}
