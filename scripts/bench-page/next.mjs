@@ -1,7 +1,7 @@
 import { line } from './table.mjs';
 import { quantile } from './trace.mjs';
 
-const DESIGNS = ['rawkv-cdc', 'ticdc', 'undo', 'partial-checkpoints', 'follower-replication'];
+const PATHS = ['basics', 'rawkv-cdc', 'ticdc', 'undo', 'partial-checkpoints', 'follower-replication'];
 /** Less than one sentence takes to read. */
 const READING_MS = 3_000;
 
@@ -15,15 +15,16 @@ async function press(button, step) {
   return performance.now() - from;
 }
 
-/** Presses Next between all steps of the five paths. @type {import('../bench-page.mjs').Section} */
+/** Presses Next between all steps of the six paths. @type {import('../bench-page.mjs').Section} */
 export async function measureNext(newPage) {
   const page = await newPage();
   /** @type {number[]} */
   const waits = [];
-  for (const design of DESIGNS) {
+  for (const design of PATHS) {
     await page.goto(`/#/design/${design}/1`);
     await page.locator(`body:has([data-path=${design}]) [data-stop]`).waitFor();
-    for (const step of [2, 3, 4, 5]) {
+    const steps = await page.locator('.course-parts button').count();
+    for (let step = 2; step <= steps; step++) {
       await page.waitForTimeout(READING_MS);
       waits.push(await page.locator('[data-path-next]').evaluate(press, step));
     }

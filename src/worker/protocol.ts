@@ -203,7 +203,7 @@ export interface Met<F = Frame, M = readonly MarkRow[]> extends Moved<F, M> {
 /** An engine on loan, for another run than the open one. */
 export type SpareEngine = Pick<
   EngineCalls,
-  'load' | 'advance' | 'seek' | 'rewrite' | 'series' | 'summary' | 'report' | 'trace' | 'compare'
+  'prepare' | 'load' | 'advance' | 'seek' | 'rewrite' | 'series' | 'summary' | 'report' | 'trace' | 'compare'
 > & {
   close(): void;
 };

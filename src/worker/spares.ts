@@ -27,6 +27,7 @@ export class Spares {
       close,
       load: async (...args) => engine?.load(...args) ?? fail(CLOSED),
       rewrite: async (...args) => engine?.rewrite(...args) ?? fail(CLOSED),
+      prepare: async (...args) => lent().prepare(...args),
       advance: async (...args) => lent().advance(...args),
       seek: async (...args) => lent().seek(...args),
       series: async (...args) => lent().series(...args),

@@ -9,7 +9,7 @@ import type { RunStore } from './run-store.ts';
 import type { RunParts } from './run.ts';
 import type { UiState } from './store.ts';
 import { stagingOn } from './composition.ts';
-import { framedLesson } from './lesson.ts';
+import { framedLesson, type Lesson } from './lesson.ts';
 import { pointedPane } from './pointed-pane.ts';
 
 const BUDGET_MS = 150;
@@ -34,12 +34,17 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
 };
 
 /** In a lesson, only the chart and ribbons can show the baseline. */
-function drawsBaseline(state: UiState, design: DesignId): boolean {
+function drawsBaseline(state: Pick<UiState, 'lesson'>, design: DesignId): boolean {
   const lesson = framedLesson(state);
   if (lesson === null || pointedPane(state) === 'chart') return true;
   const { ribbons = 'both', showsLog = false, hides = [] } = stagingOn(state, lesson.run);
   if (!hides.includes('chart')) return true;
   return design === 'follower-replication' && !showsLog && (ribbons === 'direct' || ribbons === 'both');
+}
+
+export function firstBaselineOf(lesson: Lesson): ScenarioDoc | null {
+  const design = designOf(lesson.run);
+  return design !== null && drawsBaseline({ lesson }, design) ? baselineOf(design, lesson.run) : null;
 }
 
 function wantedBy(state: UiState): Wanted | null {
@@ -64,11 +69,15 @@ function isSame(a: Wanted | null, b: Wanted | null): boolean {
 /** Keeps a design's baseline at the moment that the page shows, in a worker of its own, and measures both runs there. */
 export class BaselineTracker {
   private done: Wanted | null = null;
-  private spare: SpareEngine | null = null;
   /** The run's commands for which the spare engine has a baseline. */
   private loadedFor: Wanted['commands'] | null = null;
 
-  constructor(private readonly page: Omit<RunParts, 'store'> & { readonly store: RunStore }) {}
+  constructor(
+    private readonly page: Omit<RunParts, 'store'> & { readonly store: RunStore },
+    private spare: SpareEngine | null,
+  ) {
+    page.store.signal.addEventListener('abort', () => spare?.close());
+  }
 
   /** Call after every change of the store. */
   follow(): void {
@@ -104,7 +113,7 @@ export class BaselineTracker {
     if (at === undefined) return null;
     const scenario = { ...wanted.scenario, commands };
     const other = baselineOf(design, scenario);
-    const engine = other && (await this.engineWith(other, commands));
+    const engine = other && (await this.engineWith(other, commands, at));
     const there = engine && (await engine.seek(at, BUDGET_MS)).frame;
     if (there !== null && there.at < at && there.run === 'running') return 'behind';
     if (frame === null || headsFor !== null) return null;
@@ -119,12 +128,16 @@ export class BaselineTracker {
   }
 
   /** A click keeps what was computed before it. Null if the baseline is no valid document. */
-  private async engineWith(baseline: ScenarioDoc, commands: Wanted['commands']): Promise<SpareEngine | null> {
+  private async engineWith(
+    baseline: ScenarioDoc,
+    commands: Wanted['commands'],
+    at: SimTime,
+  ): Promise<SpareEngine | null> {
     this.spare ??= this.page.startSpareEngine(this.page.store.signal);
     const { spare: engine, loadedFor } = this;
     const isKept =
       loadedFor === commands || (loadedFor !== null && (await engine.rewrite(baseline.commands)).ok);
-    const isThere = isKept || (await engine.load(baseline)).ok;
+    const isThere = isKept || (await engine.load(baseline, null, [], at)).ok;
     this.loadedFor = isThere ? commands : null;
     return isThere ? engine : null;
   }

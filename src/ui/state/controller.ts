@@ -120,7 +120,7 @@ export class Controller {
     if (turn.overtakenBy === null) this.engine.advance(to, BUDGET_OPENING_MS).catch(() => undefined);
     this.run.close();
     this.store.setState((state) => withRun(state, opening, loaded.value));
-    const run = new Run(this.parts, this.turns);
+    const run = new Run(this.parts, this.turns, this.run.nextSpare);
     this.run = run;
     run.store.setState({ pendingSeek: { from: 0, to, at: 0 } });
     await Promise.all([

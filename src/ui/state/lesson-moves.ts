@@ -6,6 +6,7 @@ import { changefeedOf } from '../base/refs.ts';
 import { plainOf } from '../narration/markup.ts';
 import type { Stretch } from '../narration/pace.ts';
 import { say, tellStory } from '../strings/index.ts';
+import { firstBaselineOf } from './baseline.ts';
 import { firstViewOf } from './composition.ts';
 import type { Controller } from './controller.ts';
 import {
@@ -80,7 +81,7 @@ async function workAhead(controller: Controller, stop: number, next: Lesson | un
   await findStop(controller, stop, () => store.getState().lesson?.move === null);
   if (next === undefined) return;
   await controller.idle();
-  await run.prepare(next.run, stopsOf(next)[0]?.at ?? 0, isResting);
+  await run.prepare(next.run, stopsOf(next)[0]?.at ?? 0, isResting, firstBaselineOf(next));
 }
 
 /** Opens the lesson at the stop of this moment. If there is none, it shows everything there. */

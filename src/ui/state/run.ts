@@ -1,5 +1,5 @@
 import type { SimTime } from '../../model/time.ts';
-import type { Moved } from '../../worker/protocol.ts';
+import type { Moved, SpareEngine } from '../../worker/protocol.ts';
 import { BaselineTracker } from './baseline.ts';
 import type { Host } from './page-host.ts';
 import type { Page } from './page.ts';
@@ -44,6 +44,8 @@ export class Run {
   readonly store: RunStore;
   readonly publisher: FramePublisher;
   readonly playback: Playback;
+  /** Has the next run's baseline. That run takes it over, and closes it. */
+  nextSpare: SpareEngine | null = null;
   private readonly lifetime = new AbortController();
   private readonly questions: Questions;
   private readonly story: StoryTracker;
@@ -55,13 +57,14 @@ export class Run {
   constructor(
     private readonly parts: RunParts,
     turns: Turns,
+    spare: SpareEngine | null = null,
   ) {
     const { engine, host, crashed } = parts;
     const store = storeUntil(this.lifetime.signal, parts.store);
     const publisher = new FramePublisher(store, host);
     const questions = new Questions(engine, store, () => host.now(), crashed);
     const story = new StoryTracker(engine, store, () => host.now(), crashed);
-    const baseline = new BaselineTracker({ ...parts, store });
+    const baseline = new BaselineTracker({ ...parts, store }, spare);
     this.store = store;
     this.publisher = publisher;
     this.questions = questions;
@@ -121,17 +124,24 @@ export class Run {
     });
   }
 
-  /** Computes the run that is likely to be opened next, up to `at`, while this one is open and `isWanted`. */
-  async prepare(scenario: ScenarioDoc, at: SimTime, isWanted: () => boolean): Promise<void> {
+  /** Computes the run that is likely to be opened next and its baseline, up to `at`, while this one is open and `isWanted`. */
+  async prepare(
+    scenario: ScenarioDoc,
+    at: SimTime,
+    isWanted: () => boolean,
+    baseline: ScenarioDoc | null = null,
+  ): Promise<void> {
     const { engine, crashed } = this.parts;
     const mine = ++this.preparations;
     const isOpen = () => !this.store.signal.aborted && this.store.getState().opening === null;
-    try {
-      while (mine === this.preparations && isOpen() && isWanted())
-        if (await engine.prepare(scenario, kindsToKeep(scenario), at, BUDGET_PREPARE_MS)) return;
-    } catch (error) {
-      crashed(error);
-    }
+    const work = async (portion: () => Promise<boolean>) => {
+      while (mine === this.preparations && isOpen() && isWanted()) if (await portion()) return;
+    };
+    const spare = () => (this.nextSpare ??= this.parts.startSpareEngine(new AbortController().signal));
+    await Promise.all([
+      work(() => engine.prepare(scenario, kindsToKeep(scenario), at, BUDGET_PREPARE_MS)).catch(crashed),
+      baseline && work(() => spare().prepare(baseline, [], at, BUDGET_TRAVEL_MS)).catch(() => undefined),
+    ]);
   }
 
   /** Shows an intermediate frame of a search. React and the queries follow only a few times a second. */
