@@ -78,9 +78,9 @@ export async function playUntil(
   }
   if (goal === 'outcome' && store.getState().episode === null) return fail('nothing was done to the run yet');
   const end = (state: UiState) => (goal === 'outcome' ? (state.experiment?.closedAt ?? Infinity) : goal);
-  const { holdAt, episode } = store.getState();
+  const { episode } = store.getState();
   if (goal === 'outcome') store.setState({ heldEpisode: episode });
-  let held = holdAt;
+  let held: SimTime | null = null;
   await playWhile(page, (state) => {
     const at = end(state);
     // On a slow machine the playhead could overtake the experiment, and would have to jump back to its close.
@@ -88,8 +88,8 @@ export async function playUntil(
     if (state.holdAt !== held) store.setState({ holdAt: held });
     return state.cursor < at;
   });
-  // A hold outlasts a rebuilt run. Another screen has set its own.
-  if (store.getState().holdAt === held) page.store.setState({ holdAt });
+  // A hold outlasts a rebuilt run. A later call may have set its own.
+  if (store.getState().holdAt === held) page.store.setState({ holdAt: null });
   if (store.signal.aborted) return fail(say.until.stopped);
   const at = end(store.getState());
   const isThere = store.getState().cursor >= at;

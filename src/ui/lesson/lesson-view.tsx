@@ -1,7 +1,8 @@
 import { ArrowLeft, Maximize2, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { keepFocus } from '../base/keep-focus.ts';
-import { markCaption } from '../narration/markup.ts';
+import { Termed } from '../glossary/termed.tsx';
+import { markCaption, piecesOf } from '../narration/markup.ts';
 import { compose } from '../state/composition.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { goToStop } from '../state/lesson-moves.ts';
@@ -12,10 +13,10 @@ import { visibleRun } from '../story/parts.ts';
 import { StoryView } from '../story/story-view.tsx';
 import { say, tellStory } from '../strings/index.ts';
 import { useNarrative, useShown } from '../transport/use-narrative.ts';
+import { Sentence } from '../widgets/sentence.tsx';
 import { unitStyle, useVenue, type Venue } from '../widgets/use-venue.ts';
 import { BackButton, GoButton } from './buttons.tsx';
 import { FaultTags } from './fault-tags.tsx';
-import { LessonSentence } from './lesson-sentence.tsx';
 import { Pair } from './pair.tsx';
 import { Pointer } from './pointer.tsx';
 import { Options, Verdict } from './question.tsx';
@@ -58,6 +59,7 @@ function Frame({ lesson, scene = false, ending, ...neighbours }: Props & { lesso
   const stops = stopsOf(lesson);
   const told = toldOf(lesson);
   const answer = useAnswer(lesson);
+  const words = ownCaption ?? answer?.words ?? told.words;
   const isLast = lesson.index === stops.length - 1 && lesson.next === undefined;
   return (
     <main
@@ -73,7 +75,9 @@ function Frame({ lesson, scene = false, ending, ...neighbours }: Props & { lesso
       data-stop={lesson.move === null ? lesson.index + 1 : undefined}
     >
       <div className={isLast && lesson.endsPath === true ? 'story-head' : 'contents'}>
-        <LessonSentence words={ownCaption ?? answer?.words ?? told.words} />
+        <Sentence words={words}>
+          <Termed pieces={piecesOf(words)} />
+        </Sentence>
         {isLast && lesson.endsPath === true && <Ending {...neighbours}>{ending}</Ending>}
       </div>
       <Picture lesson={lesson} scene={scene} venue={venue} />

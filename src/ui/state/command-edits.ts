@@ -1,6 +1,5 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { samePlain } from '../../base/same.ts';
 import type { SimTime } from '../../model/time.ts';
 import { inOrder, isNotIn, sameCommand } from '../../scenario/document/commands.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
@@ -38,15 +37,6 @@ export function undoEpisode(
 export function redo(controller: Controller): Promise<Result<true, Refused>> {
   return controller.rewrite('redo', ({ versions }) =>
     lastOf(versions.redo, controller, say.timeline.nothingToRedo),
-  );
-}
-
-/** Takes back all that was done to the scenario. */
-export function restoreScript(controller: Controller): Promise<Result<true, Refused>> {
-  return controller.rewrite('edit', ({ scenario, commands }) =>
-    scenario === null || samePlain(commands, scenario.commands)
-      ? fail(say.timeline.nothingToUndo)
-      : ok(scenario.commands),
   );
 }
 
