@@ -33,8 +33,8 @@ test('url lists the commands of --do as its sender’s, and keeps those of a lin
   expect(orThrow(await decodeLink(second.out)).view.clicks).toEqual([0, 3]);
 });
 
-test('a chapter runs its story, and the links of other screens lead to their commands', async () => {
-  expect((await cli(['open', '#/course/2.'])).scenarios[0]?.id).toBe('a-store-dies');
+test('a former chapter runs its step, and the links of other screens lead to their commands', async () => {
+  expect((await cli(['open', '#/course/2.'])).scenarios[0]?.id).toBe('basics-election');
   expect(JSON.parse((await cli(['show', '#/new'])).out)).toHaveProperty('cluster');
   for (const screen of ['layouts', 'hunt'])
     expect(await cli(['open', `#/${screen}`])).toMatchObject({

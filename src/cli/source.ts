@@ -73,6 +73,8 @@ export interface Source {
   /** Says nothing where flags make another run of it. */
   readonly origin: LinkOrigin;
   readonly droppedSecrets?: readonly string[] | undefined;
+  /** The step of the course that its link names. */
+  readonly step?: Address;
   /** It is a seed of `--nemesis`. */
   readonly isTrial?: boolean;
 }
@@ -151,6 +153,7 @@ function linked({ address, origin, droppedSecrets }: Link): Result<Source> {
     viewpoint: kind === 'run' ? address.viewpoint : NO_VIEWPOINT,
     origin,
     droppedSecrets,
+    ...(kind === 'path' && { step: address }),
   });
 }
 

@@ -51,6 +51,7 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
     return fail(`--tool: expected one of ${TOOLS.join(', ')}, got ${JSON.stringify(tool)}`);
   const {
     scenario,
+    step,
     viewpoint: { tool: linked, ...viewpoint },
   } = source.value;
   const opened = tool ?? (look === 'story' || look === 'lesson' ? undefined : linked);
@@ -59,18 +60,21 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
     io.err(
       `note: the run ends at ${formatMoment(scenario.untilUs)}, and the link opens there; --until makes it longer\n`,
     );
+  // A step's short link keeps its stop or question, but stands only for an unchanged run.
+  const isChanged = Object.keys(URL_COMMAND.flags).some((flag) => flag !== '--base' && args.has(flag));
   const link = await writeAddress(
-    runAddress(
-      scenario,
-      {
-        ...viewpoint,
-        at: moment,
-        selection: selection ?? viewpoint.selection,
-        ...(look === null ? {} : { look }),
-        ...(opened === undefined ? {} : { tool: opened }),
-      },
-      printOf({ ...scenario, untilUs: openEndOf(scenario) }, moment, parts),
-    ),
+    (isChanged ? undefined : step) ??
+      runAddress(
+        scenario,
+        {
+          ...viewpoint,
+          at: moment,
+          selection: selection ?? viewpoint.selection,
+          ...(look === null ? {} : { look }),
+          ...(opened === undefined ? {} : { tool: opened }),
+        },
+        printOf({ ...scenario, untilUs: openEndOf(scenario) }, moment, parts),
+      ),
     { packsOrigin: true },
   );
   if (!link.ok) return link;

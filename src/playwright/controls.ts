@@ -52,6 +52,8 @@ export class Controls {
     if (await button.isDisabled()) throw new DemoError(`${step}: this is the first stop`);
     await this.click(step, button);
     await this.rest();
+    // A question is no stop, so a script that counts its calls need not know of it.
+    if ((await this.page.locator('[data-lesson][data-question]').count()) > 0) await this.turn(step);
   }
 
   /** The buttons of a Your turn, once the engine has judged which can act. */
