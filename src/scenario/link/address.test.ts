@@ -18,9 +18,7 @@ describe.each<Address>([
   { kind: 'home' },
   { kind: 'course' },
   { kind: 'new' },
-  { kind: 'chapter', number: 10 },
-  { kind: 'chapter', number: 2, part: 'break' },
-  { kind: 'chapter', number: 2, stop: 3 },
+  { kind: 'path', design: 'basics', step: 1, viewpoint: { at: null, selection: null }, isQuestion: true },
   { kind: 'path', design: 'undo', step: 3, viewpoint: { at: 7, selection: null, stop: 2 } },
   runAddress(aStoreDies, {
     ...VIEWPOINT,
@@ -68,7 +66,7 @@ test.each([
   ['#/layouts.', 'layouts'],
   ['#/layouts/?of=three-zones%2Cstandby).', 'layouts'],
   ['#/course/', 'course'],
-  ['#/course/3,', 'chapter'],
+  ['#/course/3,', 'path'],
   ['#/hunt!', 'hunt'],
   ['<#/new>', 'new'],
 ])('%s opens without a release', async (text, kind) => {

@@ -23,12 +23,13 @@ const PLAYS_MS = 5_000;
 
 interface BreakProps {
   readonly rule: string;
-  /** Replaces the page's header. */
+  /** `header` replaces the page's header, and `onward` the buttons that lead elsewhere. */
   readonly header?: ReactNode;
+  readonly onward?: ReactNode;
 }
 
 /** A rule's story with the rule and without it, side by side, stopped at the harm. */
-export function BreakScreen({ rule: id, header }: BreakProps) {
+export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   const page = usePage();
   const rule = ruleById(id);
   // A seek goes on, so that Back finds the run where it was sent.
@@ -82,19 +83,28 @@ export function BreakScreen({ rule: id, header }: BreakProps) {
             <button type="button" className="btn" disabled={both === null} onClick={again}>
               {say.breaking.again}
             </button>
-            <button type="button" className="btn" onClick={() => openHunt(page.store, { rule: rule.id })}>
-              {say.header.hunt}
-            </button>
-            <button type="button" className="btn" disabled={both === null} onClick={() => void lookAround()}>
-              {say.breaking.lookAround}
-            </button>
-            <button
-              type="button"
-              className="btn btn-ink"
-              onClick={() => showBroken(page.store, ruleAfter(rule).id)}
-            >
-              {say.breaking.next}
-            </button>
+            {onward ?? (
+              <>
+                <button type="button" className="btn" onClick={() => openHunt(page.store, { rule: rule.id })}>
+                  {say.header.hunt}
+                </button>
+                <button
+                  type="button"
+                  className="btn"
+                  disabled={both === null}
+                  onClick={() => void lookAround()}
+                >
+                  {say.breaking.lookAround}
+                </button>
+                <button
+                  type="button"
+                  className="btn btn-ink"
+                  onClick={() => showBroken(page.store, ruleAfter(rule).id)}
+                >
+                  {say.breaking.next}
+                </button>
+              </>
+            )}
           </span>
         </footer>
       </main>

@@ -36,9 +36,9 @@ export function WriteScene() {
   const committed = puts.findLastIndex(({ isCommitted }) => isCommitted);
   return (
     <section className="write-scene" aria-label={words.name}>
-      <div className="write-client">
-        <h2 data-parts="write:client">{words.client}</h2>
-      </div>
+      <h2 className="write-client" data-parts="write:client">
+        {words.client}
+      </h2>
       {puts.map((put, slot) => (
         <Request key={slot} {...{ put, slot, now }} isNewest={put === newest} />
       ))}

@@ -32,10 +32,10 @@ export function Options({ lesson: { run, index, move, guess }, question }: Props
 /** The reply to the guess stands where the options stood, so that the stop keeps its own sentence. */
 export function Verdict({ lesson: { run, guess }, question: { options, right } }: Props) {
   const answer = tellStory(run.id, options[right]?.[0] ?? '');
+  const [chosen = '', reply] = options[guess ?? '']?.map((words) => tellStory(run.id, words)) ?? [];
   return (
     <p role="alert" className="lesson-options" data-verdict={guess === right}>
-      <b>{(guess === right ? say.course.right : say.course.wrong)(answer)}</b>{' '}
-      {tellStory(run.id, options[guess ?? '']?.[1] ?? '')}
+      <b>{guess === right ? say.course.right(answer) : say.course.wrong(answer, chosen)}</b> {reply}
     </p>
   );
 }

@@ -3,8 +3,10 @@ import { samePlain } from '../../base/same.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { withFigures } from '../../scenario/library/lessons/answer.ts';
 import { markCaption } from '../narration/markup.ts';
+import { rateAt } from '../narration/pace.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { toldStop, type Lesson } from '../state/lesson.ts';
+import { paceOf } from '../state/story-pace.ts';
 import { answerIn } from '../state/your-turn.ts';
 import { tellStory } from '../strings/index.ts';
 
@@ -19,9 +21,12 @@ export function useAnswer(lesson: Lesson): Told {
   const { store } = usePage();
   const [told, setTold] = useState(answer);
   const [state, setState] = useState({ kind: answer?.kind, since: 0 });
-  const settlesUs = answer === null ? SETTLES_US.question : SETTLES_US.answer * answer.rate;
+  const settlesUs = answer === null ? SETTLES_US.question : SETTLES_US.answer;
   // A replay goes back in time.
-  const hasLasted = useUi(({ playing, shownAt }) => !playing || Math.abs(shownAt - state.since) >= settlesUs);
+  const hasLasted = useUi(
+    (ui) =>
+      !ui.playing || Math.abs(ui.shownAt - state.since) >= settlesUs * rateAt(paceOf(ui, []), ui.shownAt, 1),
+  );
   if (state.kind !== answer?.kind) setState({ kind: answer?.kind, since: store.getState().shownAt });
   else if (!samePlain(told, answer) && (hasLasted || lesson.press === null || told?.kind === answer?.kind))
     setTold(answer);
@@ -32,8 +37,8 @@ function useTrueAnswer(lesson: Lesson) {
   return useUi((state) => {
     const answer = answerIn(state);
     if (answer === null) return null;
-    const { kind, points, rate = 1 } = answer;
+    const { kind, points } = answer;
     const sentence = tellStory(lesson.run.id, toldStop(lesson)?.answers?.sentences[kind] ?? '');
-    return { kind, points, rate, words: markCaption(withFigures(sentence, answer), points) };
+    return { kind, points, words: markCaption(withFigures(sentence, answer), points) };
   });
 }

@@ -119,16 +119,11 @@ function CurrentScreen() {
   const rule = brokenRuleOf(screen);
   if (screen.kind === 'break')
     return guarded(<BreakScreen key={screen.rule} rule={screen.rule} />, <HeaderBar />);
-  const run = (
-    <>
-      <HeaderBar />
-      {guarded(hasLesson ? <LessonView /> : <StoryView />, null)}
-    </>
-  );
   return (
     <>
       {screen.kind === 'path' && guarded(<Path screen={screen} />, <HeaderBar />)}
-      {screen.kind === 'run' && run}
+      {screen.kind === 'run' && <HeaderBar />}
+      {screen.kind === 'run' && guarded(hasLesson ? <LessonView /> : <StoryView />, null)}
       {rule === null && !isFramed && (
         <Guard page={page}>
           <Dock />

@@ -43,6 +43,10 @@ class FakeEngine implements SpareEngine {
     return { records: [], matched: 0, oldestKept: 0 };
   }
 
+  prepare(): never {
+    throw new Error('a comparison prepares no run');
+  }
+
   rewrite(): never {
     throw new Error('a comparison rewrites no run');
   }

@@ -11,9 +11,10 @@ import type { UiState } from './store.ts';
 const PLAYS_US = 20 * US_PER_S;
 
 /** The answer that is true of the frame shown; null before the first press. */
-export function answerIn({ lesson, shown, commands, subjectRecords }: UiState): Answer | null {
+export function answerIn({ lesson, shown, commands, subjectRecords, openLog }: UiState): Answer | null {
   if (lesson === null || lesson.press === null || shown === null) return null;
-  return toldStop(lesson)?.answers?.of(shown, upTo(shown.at, commands), subjectRecords) ?? null;
+  const records = (lesson.panes.showsWrites && openLog?.records) ?? subjectRecords;
+  return toldStop(lesson)?.answers?.of(shown, upTo(shown.at, commands), records) ?? null;
 }
 
 export async function canAct({ engine, store }: Page, each: Switch): Promise<boolean> {

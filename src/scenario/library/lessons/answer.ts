@@ -27,7 +27,7 @@ export interface Answers<Kind extends string = string> {
 export function answers<Kind extends string>(
   sentences: Answers<Kind>['sentences'],
   of: Answers<NoInfer<Kind>>['of'],
-): Answers<Kind> {
+): Answers {
   return { sentences, of };
 }
 

@@ -46,23 +46,29 @@ export const DISK_TURN: Turn = {
     {
       waits:
         'Yes: with {stalled} disks stalled, a={value} reaches **no majority**, so the client waits. Free a disk, and watch the count.',
-      stalled:
-        '{stalled} of the three disks are stalled, but **the client** has no write under way. Now write.',
+      stalled: 'With {stalled} of the three disks stalled, **the client** has no write under way. Now write.',
+      writing:
+        'The write a={value} is on its way. Watch **the count**: the leader answers once two disks have it.',
       answered:
         'The client has its OK for a={value}, because **a majority of disks** has it. One stalled disk cannot stop a write.',
     },
-    ({ faults, peers, outcome: { service } }, past) => {
+    ({ faults, peers, outcome: { service } }, past, records) => {
       const figures = { stalled: faults.length, value: writesIn(past) };
       const told = { figures, points: 'write:count', rate: RATES.write };
-      const isAnswered = service.answered === figures.value;
-      if (faults.length < 2)
-        return isAnswered && past.at(-1)?.do !== 'fault' ? { ...told, kind: 'answered' } : null;
-      if (isAnswered) return { ...told, kind: 'stalled', points: 'write:client' };
-      const committed = Math.max(...peers.map(({ commit }) => commit));
-      const isShort =
-        peers.some(({ last }) => last > committed) &&
-        peers.filter(({ persisted }) => persisted > committed).length < 2;
-      return isShort && service.waiting > 0 ? { ...told, kind: 'waits' } : null;
+      if (service.waiting > 0) {
+        const committed = Math.max(...peers.map(({ commit }) => commit));
+        const isShort =
+          peers.some(({ last }) => last > committed) &&
+          peers.filter(({ persisted }) => persisted > committed).length < 2;
+        return { ...told, kind: isShort && faults.length >= 2 ? 'waits' : 'writing' };
+      }
+      const isAnswered = records.some(
+        ({ event }) =>
+          event.kind === 'client.acked' && event.op === 'put' && event.value === String(figures.value),
+      );
+      if (isAnswered && faults.length < 2 && past.at(-1)?.do !== 'fault')
+        return { ...told, kind: 'answered' };
+      return faults.length > 0 ? { ...told, kind: 'stalled', points: 'write:client' } : null;
     },
   ),
 };

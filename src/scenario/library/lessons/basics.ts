@@ -87,6 +87,7 @@ export const BASICS: readonly PathStep[] = [
           'The rule: a follower confirms only what is on its disk. Without it, the client is told OK, and **its write is lost**.',
         points: 'run:receipt',
         pairOf: 'R-ACK-AFTER-PERSIST',
+        panes: { conceals: ['terms'] },
       },
     ],
   },
@@ -98,7 +99,7 @@ export const BASICS: readonly PathStep[] = [
         id: 'heartbeats',
         on: at(1.5),
         caption:
-          'A range of keys, a Region, has a copy in each data centre, or zone. **Its leader** keeps sending heartbeats: “I am alive.”',
+          'A range of keys, a Region, has a copy in each data centre, or zone. **Its leader** sends writes, and heartbeats: “I am alive.”',
         points: 'peer:1@1',
         button: 'Kill store 1',
       },
@@ -159,7 +160,7 @@ export const BASICS: readonly PathStep[] = [
         id: 'refused',
         on: at(3.1),
         caption:
-          'Store 3 asks for votes, and both others refuse. Followers copy their leader’s log, and this one lacks **the second write**.',
+          'Store 3 asks for votes, and both others refuse. Followers copy their leader’s log, and store 3’s lacks **the second write**.',
         points: 'entry:second',
         button: 'Vote for it anyway',
       },
@@ -187,7 +188,7 @@ export const BASICS: readonly PathStep[] = [
         id: 'hot',
         on: at(1.8),
         caption:
-          '**The bar** shows its requests per second. A Region that stays this busy is hot, and will be split into two ranges of keys.',
+          '**The leader’s bar** shows its requests per second. A Region that stays this busy is hot, and its keys are split in two.',
         points: 'peer:1@1',
         button: 'Split the Region',
       },
@@ -232,7 +233,7 @@ export const BASICS: readonly PathStep[] = [
         id: 'merged',
         on: at(2.4),
         caption:
-          'Milliseconds later, **Region 2** took over those keys on every store. A write that came in between was simply sent again.',
+          'Milliseconds later, **Region 2** took over those keys on every store. A write that comes in between is simply sent again.',
         points: 'peer:2@2',
       },
       {

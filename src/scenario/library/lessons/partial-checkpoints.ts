@@ -104,6 +104,7 @@ export const PARTIAL_CHECKPOINTS: readonly PathStep[] = [
         caption:
           'With partial checkpoints, each view commits by itself. Here the slow view **“levels”** groups the accounts by balance, and “total” adds up their money.',
         points: 'card:levels',
+        panes: { conceals: ['nodes', 'logs'] },
       },
       {
         id: 'log',

@@ -14,7 +14,7 @@ export interface Question {
 
 export type QuestionId = keyof typeof QUESTIONS;
 
-/** `tests/stories/questions.test.ts` judges each right option from its step's trace. */
+/** `tests/stories/questions.test.ts` judges each right option from its step's run. */
 export const QUESTIONS = {
   write: {
     path: 'basics',

@@ -5,7 +5,7 @@ import { at, PICTURE_ALONE, type PathStep } from './step.ts';
 /** TiCDC's last step. It tells its story sooner and with a smaller bank, so that it is quick to open. */
 export const REPLAY: PathStep = {
   story: 'sql-sink',
-  load: { accounts: 10, threads: 2, thinkUs: us(0.08), endAtUs: us(4.5) },
+  load: { accounts: 20, threads: 2, thinkUs: us(0.08), endAtUs: us(4.5) },
   sets: {
     commands: [
       { ...A_WRITES, at: us(1) },
@@ -16,7 +16,7 @@ export const REPLAY: PathStep = {
         fault: 'slow-disk',
         with: { process: 'mysql-1', addUs: us(0.25) },
       },
-      { at: us(4), do: 'kill', process: 'capture-a' },
+      { at: us(4.4), do: 'kill', process: 'capture-a' },
     ],
   },
   panes: { hides: PICTURE_ALONE, conceals: ['repeats'] },
@@ -32,13 +32,13 @@ export const REPLAY: PathStep = {
       id: 'balances',
       on: at(2.49),
       caption:
-        'The bars are the balances in MySQL. Transfers only move money, so a reader who adds them up gets **1,000**.',
+        'The bars are the balances in MySQL. Transfers only move money, so a reader who adds them up gets **2,000**.',
       points: 'sink:sum',
       button: 'Slow MySQL’s disk',
     },
     {
       id: 'queued',
-      on: at(3.99),
+      on: at(4.39),
       caption:
         'MySQL’s disk has become slow. Rows queue up in **capture A**, and the copy falls further behind.',
       points: 'process:capture-a',
@@ -46,7 +46,7 @@ export const REPLAY: PathStep = {
     },
     {
       id: 'replayed',
-      on: at(8.111),
+      on: at(9),
       caption:
         'Capture B resumes at the checkpoint, and replays transfers that had already arrived. Old balances overwrite newer ones, so **the sum is wrong**.',
       points: 'sink:sum',
@@ -55,9 +55,9 @@ export const REPLAY: PathStep = {
     },
     {
       id: 'healed',
-      on: at(10.111),
+      on: at(9.8),
       caption:
-        'The replay has caught up, and the sum is **1,000** again. TiCDC delivers every change at least once, but not exactly once.',
+        'The replay has caught up, and the sum is **2,000** again. TiCDC delivers every change at least once, but not exactly once.',
       points: 'sink:sum',
       panes: { conceals: [] },
     },

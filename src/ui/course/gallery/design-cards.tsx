@@ -1,4 +1,4 @@
-import { Check, ChevronRight } from 'lucide-react';
+import { Check } from 'lucide-react';
 import { DESIGN_IDS, DESIGNS } from '../../../scenario/library/designs.ts';
 import type { DesignId } from '../../../scenario/library/designs.ts';
 import { stepsOf, type PathId } from '../../../scenario/library/paths.ts';
@@ -48,7 +48,6 @@ export function DesignCards(handlers: Handlers) {
           <div className="design-foot">
             <button type="button" onClick={() => page.openFragment('#/explain')}>
               {say.header.explain}
-              <ChevronRight size={12} aria-hidden="true" />
             </button>
           </div>
         </li>
@@ -89,7 +88,6 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
         <DesignSource design={design} />
         <button type="button" aria-label={say.stories.storiesOf(words.name)} onClick={() => onList(design)}>
           {say.stories.itsStories}
-          <ChevronRight size={12} aria-hidden="true" />
         </button>
       </div>
     </li>

@@ -14,7 +14,7 @@ export const course = {
     finished: 'You have finished all six lessons. The stories below go deeper.',
     guess: 'Your guess',
     right: (option: string) => `Right: “${option}”.`,
-    wrong: (option: string) => `Not quite. The answer is “${option}”.`,
+    wrong: (option: string, guess: string) => `Not quite: the answer is “${option}”. You chose “${guess}”.`,
     scene: {
       name: 'The client’s writes, and what each store has of them',
       client: 'Client',
@@ -23,7 +23,7 @@ export const course = {
       store: (id: number) => `Store ${id}`,
       roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: 'down' },
       disk: 'disk',
-      stalls: 'disk stalls',
+      stalls: 'stalled',
       notYet: 'not yet',
       disks: (saved: number, all: number) => `${saved} of ${all} disks`,
       enough: 'a majority: the leader answers',

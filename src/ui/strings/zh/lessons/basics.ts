@@ -32,7 +32,7 @@ export const basics = {
   ],
   'disk-rule': ['规则：follower 只确认已落盘的写入。没有这条规则，客户端得到了 OK，**写入却丢失了**。'],
   heartbeats: [
-    '一段 key 范围称为 Region，它在每个数据中心（可用区）都有一个副本。**它的 leader** 不断发送心跳，表示自己还在。',
+    '一段 key 范围称为 Region，它在每个数据中心（可用区）都有一个副本。**它的 leader** 发送写入，也不断发送心跳，表示自己还在。',
     '终止 store 1',
   ],
   timer: [
@@ -61,7 +61,7 @@ export const basics = {
     '让它请求投票',
   ],
   refused: [
-    'store 3 请求投票，另外两个都拒绝了。follower 要以 leader 的日志为准，而这份日志缺少**第二次写入**。',
+    'store 3 请求投票，另外两个都拒绝了。follower 要以 leader 的日志为准，而 store 3 的日志缺少**第二次写入**。',
     '仍然投票给它',
   ],
   'vote-rule': [
@@ -69,7 +69,7 @@ export const basics = {
   ],
   one: ['这里**一个 Region** 包含了所有 key。它上方的圆点是客户端的请求。'],
   hot: [
-    '**横条**显示它每秒的请求数。持续这么繁忙的 Region 称为热点，会被分裂成两个 key 范围。',
+    '**leader 的横条**显示它每秒的请求数。持续这么繁忙的 Region 称为热点，会被分裂成两个 key 范围。',
     '分裂 Region',
   ],
   halves: [
@@ -85,7 +85,7 @@ export const basics = {
     '首先，Region 1 **停止接收写入**。这个决定也写入它的日志，所以三个副本停下时数据完全相同。',
     '完成合并',
   ],
-  merged: ['几毫秒后，**Region 2** 在每个 store 上接管了这些 key。期间到达的写入只需重发一次。'],
+  merged: ['几毫秒后，**Region 2** 在每个 store 上接管了这些 key。期间到达的写入只需重发。'],
   reshape: [
     '轮到你了：分裂、合并 **Region**，并迁移 leader。你能让每个 store 上都有 leader 吗？',
     '分裂',
@@ -96,6 +96,7 @@ export const basics = {
     '做到了：{stalled} 块磁盘卡住，a={value} **达不到多数**，客户端只能等待。恢复一块磁盘，看看计数的变化。',
   ],
   'stall-disks/stalled': ['三块磁盘中有 {stalled} 块卡住了，但**客户端**没有进行中的写入。现在写入试试。'],
+  'stall-disks/writing': ['a={value} 正在写入。请看**计数**：两块磁盘保存后，leader 就会返回成功。'],
   'stall-disks/answered': [
     '客户端已得到 a={value} 的 OK，因为**多数磁盘**已保存了它。只卡住一块磁盘，挡不住写入。',
   ],

@@ -17,7 +17,7 @@ export const course: Said<typeof english> = {
     finished: '你已学完全部六课。可以通过下面的故事深入了解。',
     guess: '你的猜测',
     right: (option) => `答对了：“${option}”。`,
-    wrong: (option) => `不完全对。答案是“${option}”。`,
+    wrong: (option, guess) => `不太对，答案是“${option}”。你选的是“${guess}”。`,
     scene: {
       name: '客户端的写入，以及各 store 的保存情况',
       client: '客户端',
@@ -26,7 +26,7 @@ export const course: Said<typeof english> = {
       store: (id) => `Store ${id}`,
       roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', down: '宕机' },
       disk: '磁盘',
-      stalls: '磁盘卡住',
+      stalls: '卡住',
       notYet: '还没有',
       disks: (saved, all) => `${saved}/${all} 块磁盘`,
       enough: '达到多数：返回成功',
