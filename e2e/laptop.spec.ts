@@ -1,3 +1,5 @@
+import { questionAt } from '../src/scenario/library/path-runs.ts';
+import { PATH_IDS, stepHref, stepsOf } from '../src/scenario/library/paths.ts';
 import { partOf, TEST_ALL } from '../tests/matrix.ts';
 import { expect, open, painted, scrollOf, seek, test } from './helpers.ts';
 import type { Page } from '@playwright/test';
@@ -36,17 +38,12 @@ for (const [story, ...moments] of partOf([
     }
   });
 
-for (const number of partOf([6, 1, 2, 3, 4, 5, 7, 8, 9, 10], 10))
-  test(`a laptop shows all of chapter ${number}`, async ({ page }) => {
-    await open(page, `#/course/${number}`);
-    for (const [index, part] of [
-      '[data-stop] .lesson-track',
-      '[data-stop] .lesson-options',
-      '[data-part=do]',
-    ].entries()) {
-      await page.locator('.course-parts button').nth(index).click();
-      await expect(page.locator(part)).toBeVisible();
-      await page.evaluate(() => window.raftide.pause());
-      await expectFit(page, false);
-    }
+for (const place of partOf(PATH_IDS.flatMap(stepsOf).filter(questionAt), 10))
+  test(`a laptop shows all of the question of ${stepHref(place)}, and its reply`, async ({ page }) => {
+    await open(page, `${stepHref(place)}?question`);
+    await expect(page.locator('[data-stop] .lesson-options')).toBeVisible();
+    await expectFit(page, false);
+    await page.locator('.lesson-options button').nth(1).click();
+    await expect(page.locator('[data-verdict]')).toBeInViewport({ ratio: 1 });
+    await expectFit(page, false);
   });

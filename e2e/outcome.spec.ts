@@ -194,10 +194,14 @@ freshTest('a comparison leads with the time without service @full', async ({ pag
 
 test('on a phone every screen of a run has one badge, in sight @full', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const hash of ['#/first-light?t=2s&look=story', '#/first-light?t=2s&look=instruments', '#/course/2']) {
+  for (const hash of [
+    '#/first-light?t=2s&look=story',
+    '#/first-light?t=2s&look=instruments',
+    '#/design/basics/3',
+  ]) {
     await page.goto('about:blank');
     await open(page, hash);
-    if (hash.includes('course')) await page.locator('[data-lesson-explore]').click();
+    if (hash.includes('design')) await page.locator('[data-lesson-explore]').click();
     await expect(badge(page)).toBeInViewport({ ratio: 1 });
     await expect(button(page, 'Copy link')).toBeInViewport({ ratio: 1 });
   }

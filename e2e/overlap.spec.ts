@@ -46,7 +46,7 @@ test('a run plays on when its clocks are switched and switched back', async ({ p
 });
 
 test('calls that nobody awaits take effect in their order, from any screen', async ({ page }) => {
-  await open(page, '#/course/1');
+  await open(page, '#/design/basics/1');
   await expect(page.locator('[data-lesson]')).toBeVisible();
   const [commands, moment] = await page.evaluate(() => {
     const { raftide } = window;
@@ -61,5 +61,5 @@ test('calls that nobody awaits take effect in their order, from any screen', asy
   expect(commands).toEqual([{ at: 0.4, action: expect.stringContaining('key=a') }]);
   expect(moment).toMatchObject({ at: 600_000, playing: false });
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('My own run');
-  await expect(page).not.toHaveURL(/course/);
+  await expect(page).not.toHaveURL(/design/);
 });

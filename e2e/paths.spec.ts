@@ -1,12 +1,11 @@
 import type { Page } from '@playwright/test';
 import { must } from '../src/base/assert.ts';
 import { openDemo } from '../src/playwright/index.ts';
-import { DESIGN_IDS, type DesignId } from '../src/scenario/library/designs.ts';
-import { PATH_STEPS, stepHref } from '../src/scenario/library/paths.ts';
+import { PATH_IDS, stepHref, stepsOf, type PathId } from '../src/scenario/library/paths.ts';
 import { expect, frameOf, freshTest, open, openAt, test } from './helpers.ts';
 import { expectWholeLabels, watchCanvases } from './labels.ts';
-import { PATHS, stepAt } from '../src/scenario/library/path-runs.ts';
-import { expectStop, goButton } from './lessons.ts';
+import { PATHS, questionAt, stepAt } from '../src/scenario/library/path-runs.ts';
+import { expectStop, goButton, question } from './lessons.ts';
 
 const panel = (page: Page) => page.locator('[data-path]');
 const moment = (page: Page) => page.evaluate(() => window.raftide.moment());
@@ -164,7 +163,7 @@ async function expectPlain(page: Page, caption: string): Promise<void> {
   for (const figure of caption.split('**')[1]?.match(FIGURES) ?? [])
     expect.soft(pointed, caption).toContain(figure);
   const controls = page.locator(
-    ':is(a, button, input, select, summary):not(.term, [inert] *, [data-lesson-try], [data-lesson-again]):visible',
+    ':is(a, button, input, select, summary):not(.term, [inert] *, [data-lesson-try], [data-lesson-again], .lesson-ending *):visible',
   );
   expect.soft(await controls.count(), caption).toBeLessThanOrEqual(16);
   if ((await page.locator('.streams, [data-side]').count()) > 0) return;
@@ -173,7 +172,7 @@ async function expectPlain(page: Page, caption: string): Promise<void> {
   expect.soft((await wordsIn('body')) - (await wordsIn('.sr-only')), caption).toBeLessThanOrEqual(150);
 }
 
-for (const design of DESIGN_IDS)
+for (const design of PATH_IDS)
   for (const [language, colorScheme] of [
     ['en', 'light'],
     ['zh', 'dark'],
@@ -191,17 +190,27 @@ for (const design of DESIGN_IDS)
         for (const [step, { stops }] of PATHS[design].entries())
           for (const [index, { id, caption }] of stops.entries()) {
             await expect(panel(page)).toHaveAttribute('data-path-step', String(step + 1));
+            if (questionAt({ design, step: step + 1 })?.before === id) {
+              await expect(question(page)).toBeVisible();
+              for (const size of sizes) {
+                await page.setViewportSize(size);
+                await expectInView(page, `the question before ${id} at ${size.width} × ${size.height}`);
+              }
+              await page.keyboard.press('Enter');
+            }
             await expectStop(page, index + 1);
             for (const size of sizes.reverse()) {
               await page.setViewportSize(size);
               await expectInView(page, `${id} at ${size.width} × ${size.height}`);
               if (size === LAPTOP) await expectPlain(page, caption);
             }
-            if (index === 1 && stops.length > 2) await expectRestored(page);
+            if (index === 1 && stops.length > 2)
+              await expectRestored(page, questionAt({ design, step: step + 1 })?.before === stops[2]?.id);
             await expectRingAtZoom(page, id);
             await expect(goButton(page)).toBeFocused();
             await page.keyboard.press('Enter');
           }
+        if (design === 'basics') return expect(panel(page)).toHaveAttribute('data-path', 'rawkv-cdc');
         await expect.poll(() => moment(page)).toMatchObject({ playing: true });
         await page.keyboard.press('Enter');
         await expect(page.locator('[data-view=trade-off]').getByRole('slider')).toBeFocused();
@@ -209,13 +218,14 @@ for (const design of DESIGN_IDS)
     );
 
 /** Visits the stops of a step that is embedded in an article's column. */
-async function expectSubjectsInColumn(page: Page, design: DesignId, step: number): Promise<void> {
+async function expectSubjectsInColumn(page: Page, design: PathId, step: number): Promise<void> {
   await page.setViewportSize({ width: 700, height: 700 });
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`./?embed=v1&view=story${stepHref({ design, step })}`);
   await expect(panel(page)).toHaveAttribute('data-path-step', String(step));
   for (const [index, { id }] of must(stepAt({ design, step }), 'a step').stops.entries()) {
     if (index > 0) await goButton(page).click();
+    if (questionAt({ design, step })?.before === id) await goButton(page).click();
     await expectStop(page, index + 1);
     await expectInView(page, id);
     await expect(page.locator('[data-pointed]').last(), id).toBeInViewport({ ratio: 0.9 });
@@ -228,7 +238,7 @@ async function expectSubjectsInColumn(page: Page, design: DesignId, step: number
 freshTest(
   'in a column, undo’s Result keeps its chart and its sums, and leads to the slider',
   async ({ page }) => {
-    await expectSubjectsInColumn(page, 'undo', PATH_STEPS);
+    await expectSubjectsInColumn(page, 'undo', 5);
     const entries = await page.evaluate(() => history.length);
     await goButton(page).click();
     await page.locator('[data-path-vary]').press('Enter');
@@ -261,17 +271,18 @@ test('on a low phone, a Result scrolls to what it points at, and no ring lies on
   await expect(pointed).not.toBeInViewport();
 });
 
-for (const design of DESIGN_IDS)
+for (const design of PATH_IDS)
   freshTest(`in a column, every stop of ${design} draws what it names @full`, async ({ page }) => {
     test.slow();
     await watchCanvases(page);
-    for (let step = 1; step <= PATH_STEPS; step++) await expectSubjectsInColumn(page, design, step);
+    for (const { step } of stepsOf(design)) await expectSubjectsInColumn(page, design, step);
   });
 
 /** Leaves the second stop, and comes back to the same picture. */
-async function expectRestored(page: Page): Promise<void> {
+async function expectRestored(page: Page, isAsked: boolean): Promise<void> {
   const before = await drawn(page);
   await page.keyboard.press('ArrowRight');
+  if (isAsked) await page.keyboard.press('ArrowRight');
   await expectStop(page, 3);
   await page.keyboard.press('ArrowLeft');
   await expectStop(page, 2);

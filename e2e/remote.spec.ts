@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { expect, open, openAt, freshTest as test } from './helpers.ts';
-import { PATHS } from '../src/scenario/library/path-runs.ts';
+import { PATHS, questionAt } from '../src/scenario/library/path-runs.ts';
 import { expectStop } from './lessons.ts';
 
 const sentence = (page: Page) => page.evaluate(() => window.raftide.sentence());
@@ -82,7 +82,11 @@ test('the remote alone presents a path, and then its curve @full', async ({ page
     await page.keyboard.press(key);
   };
   for (const [step, { stops }] of PATHS.undo.entries()) {
-    for (const index of stops.keys()) await pressAt(step, index + 1, 'PageDown');
+    for (const [index, { id }] of stops.entries()) {
+      if (questionAt({ design: 'undo', step: step + 1 })?.before === id)
+        await pressAt(step, index, 'PageDown');
+      await pressAt(step, index + 1, 'PageDown');
+    }
     if (step > 0) continue;
     await pressAt(1, 1, 'PageUp');
     await pressAt(0, stops.length, 'PageDown');

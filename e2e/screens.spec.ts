@@ -6,7 +6,6 @@ import {
   act,
   copiedBy,
   copyLink,
-  endVisit,
   expect,
   freshTest as test,
   lacksFfmpeg,
@@ -60,16 +59,12 @@ const SCREENS: Record<Screen['kind'], readonly Sent[] | string> = {
       (page) => act(page, 'splitRegion region=2').then(() => seek(page, '2.3s')),
       SORTER,
     ],
-  ],
-  chapter: [
     [
-      'a chapter’s stop @full',
-      '#/course/2',
-      (page) => expectStop(page, 1).then(() => toStop(2)(page)),
-      '[data-stop="2"]',
+      'a question @full',
+      '#/design/basics/3',
+      (page) => expectStop(page, 1).then(() => click('Continue')(page)),
+      '[data-question]',
     ],
-    ['a chapter’s question @full', '#/course/2', click('Predict'), '[data-stops="1"][data-stop]'],
-    ['a chapter’s broken rule @full', '#/course/2', click('Break'), PAIR],
   ],
   course: 'a list',
   builder: 'a form, whose run is shared once it is opened',
@@ -101,7 +96,7 @@ for (const [name, link, reach, shows] of KINDS.flat())
     await reach(page);
     const sent = await seen(page, shows);
     // Copy link writes the address too, so the address must be there before.
-    await expect(page).toHaveURL(link.startsWith('#/course') ? /\?(stop|part)=/ : await linkOf(page));
+    await expect(page).toHaveURL(await linkOf(page));
     const address = page.url();
     const copied = await copiedBy(page, copyLink(page));
     expect(copied).toBe(address);
@@ -118,11 +113,6 @@ for (const [name, link, reach, shows] of KINDS.flat())
     expect(svg.replaceAll(/<[^>]*>|&\w+;|\W/g, '')).toContain(sent.sentence.replaceAll(/\W/g, ''));
 
     const demo = await openDemo(copied, { page, url: './', pace: 0.3 });
-    // A script opens only the run of a chapter, so it goes there as a visitor does.
-    if (link.startsWith('#/course'))
-      await endVisit(page)
-        .then(() => open(page, copied))
-        .then(() => seen(page, shows));
     expect(await page.locator(shows).count()).toBeGreaterThan(0);
     expect(await demo.sentence()).toBe(sent.sentence);
     const video = RECORDED.has(name) ? testInfo.outputPath('screen.mp4') : null;

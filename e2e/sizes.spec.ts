@@ -4,21 +4,25 @@ import { canvasTest as test, expectWholeLabels, fetched } from './labels.ts';
 
 /** Each kind of picture at a busy moment: in the story view, and in the lessons that draw it. */
 const PICTURES = {
-  views: ['ckpt-view-fails?t=5s', 'design/partial-checkpoints/1?stop=4', 'course/10?stop=3'],
-  cluster: ['a-store-dies?t=4.6s', 'course/2?part=predict'],
-  write: ['course/1?stop=4'],
+  views: ['ckpt-view-fails?t=5s', 'design/partial-checkpoints/1?stop=4'],
+  cluster: ['a-store-dies?t=4.6s', 'design/basics/3?question'],
+  write: ['design/basics/1?stop=4'],
   log: ['incomplete-log?t=3.2s', 'design/follower-replication/4?stop=2'],
-  tide: ['resolved-ts?t=7s', 'course/5?stop=3'],
+  tide: ['resolved-ts?t=7s', 'design/ticdc/1?stop=3'],
   sorter: ['three-streams?t=5.35s', 'design/ticdc/3?stop=2'],
-  spans: ['capture-joins?t=9s', 'course/6?stop=3'],
-  sink: ['mq-consumer?t=7.5s', 'design/ticdc/4?stop=3', 'course/7?stop=3'],
+  spans: ['capture-joins?t=9s', 'design/ticdc/5?stop=3'],
+  sink: ['mq-consumer?t=7.5s', 'design/ticdc/4?stop=3', 'design/ticdc/6?stop=3'],
   gate: ['ddl-every-kind?t=6s'],
   alerts: ['alerts-fire?t=8s'],
   clocks: ['hlc-transfer?t=3.6s', 'design/rawkv-cdc/2?stop=4'],
   copies: ['rawkv-case-1?t=2s', 'design/rawkv-cdc/4?stop=2'],
-  accounts: ['dr-nothing?t=7.2s', 'course/8?stop=3'],
+  accounts: ['dr-nothing?t=7.2s', 'design/undo/1?stop=3'],
   histories: ['dr-undo?t=8.5s', 'design/undo/2?stop=3', 'design/undo/3?stop=3'],
-  relay: ['fr-vs-leader?t=3s', 'design/follower-replication/2?stop=2', 'course/9?part=predict'],
+  relay: [
+    'fr-vs-leader?t=3s',
+    'design/follower-replication/2?stop=2',
+    'design/follower-replication/5?question',
+  ],
   transactions: ['txn-bank?t=4.5s'],
   reads: ['reads-three-ways?t=4s'],
 };

@@ -65,7 +65,7 @@ async function differenceOf(page: Page, pane: 'Story' | 'Tools', part: string): 
 for (const [name, link, pane, part] of [
   ['an election', '#/a-store-dies?t=4.4s&tool=log', 'Story', '.story-body'],
   ['transactions @full', '#/txn-bank?t=4.5s', 'Story', '.story-body'],
-  ['a lesson @full', '#/course/1?stop=4', 'Story', '.write-scene'],
+  ['a lesson @full', '#/design/basics/1?stop=4', 'Story', '.write-scene'],
   ['a scrolled log @full', '#/a-store-dies?t=8s&tool=log', 'Tools', '[role=log]'],
 ] as const)
   test(`a PNG looks like the screen of ${name}`, async ({ page }) => {

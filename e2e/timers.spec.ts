@@ -39,7 +39,7 @@ for (const [screen, address, width] of [
   ['a phone', '#/a-store-dies?t=1s', 360],
   ['a tablet', '#/a-store-dies?t=1s', 720],
   ['the board of views', '#/ckpt-slow-view?t=1s', 1440],
-  ['a chapter', '#/course/1', 1440],
+  ['a step', '#/design/basics/1', 1440],
   ['a hunt', '#/hunt/R-VOTE-LOG-CHECK', 1440],
   ['an embedded story', '?embed=v1&view=story#/a-store-dies?t=1s', 600],
   ['an embedded chart', '?embed=v1&view=latency#/a-store-dies?t=1s', 900],
@@ -49,7 +49,7 @@ for (const [screen, address, width] of [
   test(`${screen} names its timers, once @full`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
     await page.goto(`./${address}`);
-    if (screen === 'a chapter') await page.locator('[data-lesson-explore]').click();
+    if (screen === 'a step') await page.locator('[data-lesson-explore]').click();
     const timers = page.locator('main [data-timers]:visible');
     await expect(timers).toHaveText([/^(Timers: Fast|Fast timers)/]);
     await expect(timers).toBeInViewport({ ratio: 1 });

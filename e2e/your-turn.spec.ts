@@ -98,6 +98,13 @@ for (const design of DESIGN_IDS)
     },
   );
 
+/** Two switches that can act, and leave a majority to commit. Elsewhere the second and the first do. */
+const PRESSES: Readonly<Record<string, readonly number[]>> = {
+  'basics/stall-disks': [1, 3],
+  'basics/kill-stores': [1, 1],
+  'basics/reshape': [0, 2],
+};
+
 for (const turn of YOUR_TURNS)
   freshTest(
     `a demo plays ${turn.name} in the frame, with the same run twice${turn.design === 'rawkv-cdc' ? '' : ' @full'}`,
@@ -108,11 +115,12 @@ for (const turn of YOUR_TURNS)
       await expect(demo.press('Start again')).rejects.toThrow('it cannot act now');
       const question = await demo.sentence();
       const pressAt = async (index: number) => demo.press(await switchAt(page, index).innerText());
+      const [one = 1, other = 0] = PRESSES[turn.name] ?? [];
       const play = async () => {
-        await pressAt(1);
+        await pressAt(one);
         expect(await demo.raftide.moment()).toMatchObject({ at: turn.at, playing: false });
         await demo.play('400ms');
-        await pressAt(0);
+        await pressAt(other);
         await demo.waitFor('log commit');
         await demo.play('500ms');
         await expectStop(page, turn.stop);

@@ -10,7 +10,7 @@ import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { DESIGN_IDS, designListing, type DesignId } from '../../src/scenario/library/designs.ts';
 import { stepRun } from '../../src/scenario/library/path-runs.ts';
-import { PATH_STEPS, stepHref } from '../../src/scenario/library/paths.ts';
+import { stepHref, stepsOf } from '../../src/scenario/library/paths.ts';
 import { readAddress, runAddress, writeAddress } from '../../src/scenario/link/address.ts';
 import type { Histories } from '../../src/ui/subjects/histories.ts';
 import { partOf } from '../matrix.ts';
@@ -33,7 +33,7 @@ async function historiesAt(engine: EngineCore): Promise<Histories> {
 test.each(DESIGN_IDS)(
   'each step of %s has an address, a run that fits a link, and a story on its card',
   async (design) => {
-    for (let step = 1; step <= PATH_STEPS; step++) {
+    for (const { step } of stepsOf(design)) {
       const run = runOf(design, step);
       expect(await readAddress(stepHref({ design, step }))).toMatchObject({
         value: { address: { kind: 'path', design, step } },
@@ -45,7 +45,7 @@ test.each(DESIGN_IDS)(
 );
 
 test.each([
-  ['#/design/redo', /expected one of rawkv-cdc, ticdc, undo/],
+  ['#/design/redo', /expected one of basics, rawkv-cdc, ticdc, undo/],
   ['#/design/undo/6', /expected a step from 1 to 5 after #\/design\/undo\//],
   ['#/design/undo/1/2', /expected a step/],
 ])('%s is refused', async (address, error) => {

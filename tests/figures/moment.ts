@@ -21,7 +21,7 @@ import { isImported } from '../../src/scenario/document/imported.ts';
 import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
 import { libraryList } from '../../src/scenario/library/index.ts';
 import { stepRun } from '../../src/scenario/library/path-runs.ts';
-import { PATH_STEPS } from '../../src/scenario/library/paths.ts';
+import { stepsOf } from '../../src/scenario/library/paths.ts';
 import { readGolden } from '../goldens.ts';
 import { quickButtons } from '../offers.ts';
 
@@ -31,9 +31,7 @@ const EVENTS_MAX = 33_000;
 const CHEAP = libraryList()
   .map(({ id }) => storyOf(id))
   .filter((story) => !isImported(story) && readGolden(story.id).events <= EVENTS_MAX);
-const PATHS = DESIGN_IDS.flatMap((design) =>
-  Array.from({ length: PATH_STEPS }, (_, i) => must(stepRun({ design, step: i + 1 }), 'a step')),
-);
+const PATHS = DESIGN_IDS.flatMap((design) => stepsOf(design).map((place) => must(stepRun(place), 'a step')));
 /** The first screen is drawn as often as all the paths. */
 const STORIES = [...CHEAP, ...PATHS, ...PATHS.map(() => storyOf('a-store-dies'))];
 

@@ -4,7 +4,7 @@ import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { RULES } from '../../src/scenario/rules/index.ts';
 import { receiptAt, receiptOf, topicOf } from '../../src/ui/causes/receipt.ts';
 import type { Question } from '../../src/ui/causes/receipt.ts';
-import { CHAPTERS } from '../../src/scenario/library/chapters.ts';
+import { PATHS } from '../../src/scenario/library/path-runs.ts';
 import { overlapOf } from '../../src/ui/breaking/timeline.ts';
 import { advanceTo, runBoth } from '../../src/ui/breaking/run-both.ts';
 import type { Both } from '../../src/ui/breaking/run-both.ts';
@@ -21,10 +21,14 @@ const startEngine = () =>
 
 const shown = RULES.filter(({ story, guards }) => story !== '' && guards.length > 0);
 
-/** The rules of the course, and one for each kind of damage. `engine/sweep/exhibits.test.ts` breaks every rule in every run. */
-const sampled = oneOfEach(shown, ({ id, guards }) =>
-  CHAPTERS.some(({ rule }) => rule === id) ? id : guards[0],
+const taught = new Set(
+  Object.values(PATHS)
+    .flat()
+    .flatMap(({ stops }) => stops.map(({ pairOf }) => pairOf)),
 );
+
+/** The rules of the course, and one for each kind of damage. `engine/sweep/exhibits.test.ts` breaks every rule in every run. */
+const sampled = oneOfEach(shown, ({ id, guards }) => (taught.has(id) ? id : guards[0]));
 
 /** These rules are kept by withholding an answer, a timestamp or a checkpoint, so their runs have nothing to compare. */
 const WITHHELD = new Set([
@@ -90,8 +94,7 @@ describe('"Now break it"', () => {
         false,
       ]);
       expect({ ...found.safe.receipt, holds: null }).not.toEqual({ ...found.broken.receipt, holds: null });
-      if (CHAPTERS.some((chapter) => chapter.rule === id))
-        expect(topicOf(found.damage.says)).not.toBe('promise');
+      if (taught.has(id)) expect(topicOf(found.damage.says)).not.toBe('promise');
       expect(found.rows.some(({ differs }) => differs)).toBe(true);
       expect(found.rows.filter(({ broken }) => broken !== null).length).toBeLessThanOrEqual(4);
       // Settings that belong to a fault of the real system break more than what the rule guards.

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
-import { DESIGN_IDS } from '../../src/scenario/library/designs.ts';
-import { CHAPTER_STOPS } from '../../src/scenario/library/lessons/chapters.ts';
+import { QUESTIONS } from '../../src/scenario/library/lessons/questions.ts';
+import { PATH_IDS, stepsOf } from '../../src/scenario/library/paths.ts';
 import { PATHS, stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
 import { closedAt, lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
 import { labelsOf } from '../../src/scenario/library/lessons/switches.ts';
@@ -12,9 +12,10 @@ import { hurriedCaptions } from './standing.ts';
 
 const numbersIn = (text: string) => new Set(text.match(/\d+(\.\d+)?|\{\w+\}/g));
 
-describe.each(DESIGN_IDS)('the lessons of %s', (design) => {
+describe.each(PATH_IDS)('the lessons of %s', (design) => {
   test('have two to six stops before Your turn', () => {
     const counts = PATHS[design].map((step) => step.stops.filter(({ switches }) => !switches).length);
+    expect(counts).toHaveLength(stepsOf(design).length);
     expect(counts.filter((count) => count < 2 || count > 6)).toEqual([]);
   });
 
@@ -33,10 +34,12 @@ describe.each(DESIGN_IDS)('the lessons of %s', (design) => {
   });
 });
 
-describe.each([
-  ...DESIGN_IDS.map((design) => [design, PATHS[design].flatMap((step) => step.stops)] as const),
-  ...Object.entries(CHAPTER_STOPS),
-])('the stops of %s', (_, stops) => {
+describe.each(PATH_IDS)('the stops of %s', (design) => {
+  const stops = PATHS[design].flatMap((step) => step.stops);
+  const asked = Object.values(QUESTIONS).flatMap(({ path, asks, options }) =>
+    path === design ? [asks, ...Object.values<string[]>(options).flat()] : [],
+  );
+
   test('are short sentences that point at something', () => {
     expect(new Set(stops.map(({ id }) => id)).size).toBe(stops.length);
     expect(stops.filter(({ caption }) => caption.split(' ').length > 24)).toEqual([]);
@@ -46,9 +49,10 @@ describe.each([
   });
 
   test('are translated, with the same figures and one marked phrase', () => {
-    for (const english of stops.flatMap(({ caption, button = [], switches = [], answers }) =>
+    const told = stops.flatMap(({ caption, button = [], switches = [], answers }) =>
       [caption, button, switches.flatMap(labelsOf), Object.values(answers?.sentences ?? {})].flat(),
-    )) {
+    );
+    for (const english of [...told, ...asked]) {
       const chinese = LESSONS_ZH.get(english) ?? english;
       expect(chinese).toMatch(/\p{Script=Han}/u);
       expect([english, numbersIn(chinese), chinese.split('**').length]).toEqual([

@@ -1,10 +1,9 @@
 import { must } from '../../src/base/assert.ts';
 import { PATHS } from '../../src/scenario/library/path-runs.ts';
-
-type PathId = keyof typeof PATHS;
+import { PATH_IDS, type PathId } from '../../src/scenario/library/paths.ts';
 
 /** Every Your turn stop of every path. `step` and `stop` count from 1. */
-export const YOUR_TURNS = (Object.keys(PATHS) as PathId[]).flatMap((design) =>
+export const YOUR_TURNS = PATH_IDS.flatMap((design) =>
   PATHS[design].flatMap(({ stops }, step) =>
     stops.flatMap(({ id, on, switches, answers }, stop) => {
       if (switches === undefined) return [];

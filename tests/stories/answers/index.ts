@@ -1,3 +1,4 @@
+import { disks, election, regions } from './basics.ts';
 import { followerReplication } from './follower-replication.ts';
 import type { Oracle } from './oracle.ts';
 import { partialCheckpoints } from './partial-checkpoints.ts';
@@ -7,6 +8,9 @@ import { undo } from './undo.ts';
 
 /** By `<path>/<stop's id>`. */
 export const ORACLES: Readonly<Record<string, Oracle>> = {
+  'basics/stall-disks': disks,
+  'basics/kill-stores': election,
+  'basics/reshape': regions,
   'rawkv-cdc/your-turn': rawkvCdc,
   'ticdc/your-turn': ticdc,
   'undo/your-turn': undo,

@@ -1,0 +1,181 @@
+import { describe, expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { engineOf } from '../../src/engine/testing.ts';
+import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
+import { physicalMs } from '../../src/model/ts.ts';
+import { otherReplication } from '../../src/scenario/document/baselines.ts';
+import { inOrder } from '../../src/scenario/document/commands.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { QUESTIONS, type Question, type QuestionId } from '../../src/scenario/library/lessons/questions.ts';
+import { questionAt, stepAt, stepRun } from '../../src/scenario/library/path-runs.ts';
+import { PATH_IDS, stepsOf } from '../../src/scenario/library/paths.ts';
+import { withRule } from '../../src/scenario/rules/index.ts';
+import { firstTrue } from '../../src/ui/base/first-true.ts';
+import { askingStop, lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
+import { accountsAt } from '../../src/ui/subjects/accounts.ts';
+import type { TraceRecord } from '../../src/model/trace.ts';
+import { Trace } from './answers/oracle.ts';
+
+type Change = (run: ScenarioDoc) => ScenarioDoc;
+
+function lessonWith(question: Question) {
+  const place = must(
+    stepsOf(question.path).find((each) => questionAt(each) === question),
+    'its step',
+  );
+  return { ...lessonOf(must(stepRun(place), 'a run'), stepAt(place)), question };
+}
+
+/** A step's trace, with its frames at the question, at the stop that reveals the answer, and at the last stop. */
+function play(id: QuestionId, change: Change = (run) => run) {
+  const lesson = lessonWith(QUESTIONS[id]);
+  const engine = engineOf({ ...change(lesson.run), stopOnViolation: false }, false);
+  const [trace, records] = [new Trace(), [] as TraceRecord[]];
+  engine.onRecord = (record) => {
+    trace.add(record);
+    records.push(record);
+  };
+  const frameAt = (stop: number) => {
+    engine.advance(must(stopsOf(lesson).at(stop), 'a stop').at);
+    return engine.frame();
+  };
+  const [asked, shown, last] = [frameAt(askingStop(lesson)), frameAt(askingStop(lesson) + 1), frameAt(-1)];
+  const puts = trace.all('client.acked').filter(({ op }) => op === 'put');
+  return { run: engine.doc, trace, records, puts, asked, shown, last };
+}
+
+/** The option that a run makes true. */
+const JUDGES: Record<QuestionId, (played: ReturnType<typeof play>) => string> = {
+  write: ({ puts, asked, shown }) =>
+    firstTrue(
+      {
+        election: shown.regions[0]?.leader !== asked.regions[0]?.leader,
+        answered: puts.some(({ at }) => at > asked.at && at <= shown.at),
+      },
+      'disk',
+    ),
+  leader({ puts, run }) {
+    const waitUs = Math.max(...puts.map(({ latencyUs }) => latencyUs));
+    const beatUs = run.config.raft.heartbeatTicks * run.config.raft.tickUs;
+    return firstTrue(
+      { trip: waitUs < beatUs / 2, heartbeat: waitUs < 2 * beatUs, timeout: waitUs < 1.5 * US_PER_S },
+      'back',
+    );
+  },
+  split({ shown: { regions } }) {
+    expect(regions).toHaveLength(2);
+    return regions.every(({ leader }) => leader === 1) ? 'all' : 'half';
+  },
+  clock({ puts: [v1, v2] }) {
+    if (!v1 || !v2) return 'refused';
+    return firstTrue({ own: v2.ts < v1.ts, above: physicalMs(v2.ts) === physicalMs(v1.ts) }, 'now');
+  },
+  resolved({ puts, trace, shown }) {
+    const end = must(
+      shown.regions.find(({ id }) => id === 1),
+      'Region 1',
+    ).endWords;
+    const late = puts.filter(({ at, key }) => at > shown.at - 1.9 * US_PER_S && key < end);
+    const copied = trace.all('sink.wrote').some(({ ts }) => late.some((put) => put.ts === ts));
+    return firstTrue({ unanswered: late.length === 0, copied }, 'held');
+  },
+  capture({ trace, asked, shown }) {
+    const resumed = trace
+      .all('span.table-state')
+      .filter(({ at, state }) => at > asked.at && at < shown.at && state === 'Replicating');
+    const saved = trace.all('changefeed.checkpoint').findLast(({ at }) => at <= asked.at)?.checkpoint;
+    expect(resumed).toHaveLength(2);
+    return resumed.every(({ checkpoint }) => checkpoint === saved) ? 'checkpoint' : 'received';
+  },
+  sink({ asked, shown, last }) {
+    const [before, during, after] = [asked, shown, last].map(({ targets }) => targets[0]?.balances?.sum);
+    return firstTrue({ forever: after !== before, passing: during !== before }, 'atomic');
+  },
+  disaster: ({ records, asked, last }) =>
+    firstTrue(
+      {
+        wrong: accountsAt(records, last.at).sum !== accountsAt(records, asked.at).sum,
+        older: (last.recovery?.lostTxns ?? 0) > 0,
+      },
+      'same',
+    ),
+  views({ asked, last }) {
+    const [before, after] = [asked, last].map(({ streams }) =>
+      streams[0]?.views.find(({ name }) => name === 'accounts'),
+    );
+    return firstTrue(
+      { stale: (after?.ageUs ?? 0) > 2 * US_PER_S, log: (after?.logBytes ?? 0) > (before?.logBytes ?? 0) },
+      'nothing',
+    );
+  },
+  zones({ run, last }) {
+    const [relayed = NaN, direct = NaN] = [last, play('zones', otherReplication).last].map(
+      ({ outcome }) => outcome.service.latency?.p50Ms,
+    );
+    const hopMs = run.config.net.intraAzUs / US_PER_MS;
+    return firstTrue({ none: relayed - direct < hopMs / 2, hop: relayed < 1.5 * direct }, 'twice');
+  },
+};
+
+/** Words that would give each answer away. */
+const TELLTALE: Record<QuestionId, RegExp> = {
+  write: /any two|own disk/i,
+  leader: /election|timer|\ba second\b/i,
+  split: /leads both|moves no leader/i,
+  clock: /\bpast\b|above/i,
+  resolved: /held back|timestamp order/i,
+  capture: /resume|checkpoint is saved/i,
+  sink: /twice|replay|wrong/i,
+  disaster: /in halves|wrong/i,
+  views: /\blogs?\b/i,
+  zones: /no write waits|no vote/i,
+};
+
+describe.each(Object.keys(QUESTIONS) as QuestionId[])('the question on %s', (id) => {
+  const question: Question = QUESTIONS[id];
+
+  test('has the right option of its run', () => {
+    expect(JUDGES[id](play(id))).toBe(question.right);
+  });
+
+  test('is not answered by the stops before it', () => {
+    const lesson = lessonWith(question);
+    const before = lesson.stops.slice(0, askingStop(lesson) + 1).map(({ caption }) => caption);
+    expect(before).not.toEqual([]);
+    expect(before.join(' ')).not.toMatch(TELLTALE[id]);
+    expect(Object.values(question.options).join(' ')).toMatch(TELLTALE[id]);
+  });
+});
+
+const without =
+  (rule: string): Change =>
+  (run) => ({ ...run, rules: withRule(run.rules, rule, false) });
+const adding =
+  (command: ScenarioCommand): Change =>
+  (run) => ({ ...run, commands: inOrder([...run.commands, command]) });
+const healthy: Change = (run) => ({ ...run, commands: [] });
+
+test.each<[QuestionId, string, Change]>([
+  [
+    'write',
+    'disk',
+    adding({ at: 2 * US_PER_S, do: 'fault', id: 'more', fault: 'stall-disk', with: { process: 'store-2' } }),
+  ],
+  ['leader', 'trip', healthy],
+  ['clock', 'own', without('R-RMT-LEADER')],
+  ['resolved', 'copied', healthy],
+  ['sink', 'atomic', healthy],
+  ['views', 'nothing', healthy],
+])('the judge of %s follows a changed run to “%s” @full', (id, option, change) => {
+  expect(JUDGES[id](play(id, change))).toBe(option);
+});
+
+test('the reply on the election names the write’s real wait', () => {
+  const waitUs = Math.max(...play('leader').puts.map(({ latencyUs }) => latencyUs));
+  expect(QUESTIONS.leader.options.timeout[1]).toContain(`${(waitUs / US_PER_S).toFixed(1)} s`);
+});
+
+test.each(PATH_IDS)('%s has a question and a Your turn', (path) => {
+  expect(stepsOf(path).some(questionAt)).toBe(true);
+  expect(stepsOf(path).some((place) => stepAt(place)?.stops.at(-1)?.answers)).toBe(true);
+});
