@@ -4,7 +4,8 @@ import { axeOn } from './axe.ts';
 import { expect, freshTest, linkOf, momentOf, open, test } from './helpers.ts';
 import { expectStop, goButton, question } from './lessons.ts';
 
-const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
+const press = (page: Page, name: string) =>
+  page.getByRole('main').getByRole('button', { name, exact: true }).click();
 const verdict = (page: Page) => page.locator('[data-verdict]');
 
 async function expectSound(page: Page): Promise<void> {

@@ -81,16 +81,19 @@ test('finished chapters count, and a step is finished at its last stop', async (
   expect(stepAfter('follower-replication')).toEqual({ design: 'basics', step: 6 });
 });
 
-test('a step’s run and its baseline are computed while the step before is read', async () => {
-  const prepare = vi.spyOn(EngineHost.prototype, 'prepare');
-  const tab = await openTab('#/design/follower-replication/4');
-  await expect
-    .poll(() => prepare.mock.settledResults.filter(({ value }) => value === true), { timeout: 60_000 })
-    .toHaveLength(2);
-  const load = vi.spyOn(EngineHost.prototype, 'load');
-  await tab.opener.openStep({ design: 'follower-replication', step: 5 });
-  await tab.controller.idle();
-  const atItsStop = { value: { value: { frame: { at: tab.state.cursor } } } };
-  expect(load.mock.settledResults).toMatchObject([atItsStop, atItsStop]);
-  vi.restoreAllMocks();
-});
+test.each(['undo', 'follower-replication'] as const)(
+  'the Result of %s and its baseline are computed ahead',
+  async (design) => {
+    const prepare = vi.spyOn(EngineHost.prototype, 'prepare');
+    const tab = await openTab(`#/design/${design}/4`);
+    await expect
+      .poll(() => prepare.mock.settledResults.filter(({ value }) => value === true), { timeout: 60_000 })
+      .toHaveLength(2);
+    const load = vi.spyOn(EngineHost.prototype, 'load');
+    await tab.opener.openStep({ design, step: 5 });
+    await tab.controller.idle();
+    const atItsStop = { value: { value: { frame: { at: tab.state.cursor } } } };
+    expect(load.mock.settledResults).toMatchObject([atItsStop, atItsStop]);
+    vi.restoreAllMocks();
+  },
+);
