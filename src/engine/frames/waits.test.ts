@@ -55,7 +55,7 @@ test.each([
   ['stuck-quorum', 6_000, 'check-leader at 1: 1 yes, 2 epoch, 4 yes'],
   ['ack-before-disk', 3_300, 'commit at 1: 1 yes'],
   ['old-term-entry', 6_300, 'commit at 1: 1 yes, 2 yes'],
-  ['merge-rollback-minority', 3_200, 'rollback at 2: 2 yes'],
+  ['merge-rollback-minority', 4_200, 'rollback at 2: 2 yes'],
 ])('%s at %i ms counts %s', (id, ms, expected) => {
   const told = frameAt(id, ms).rounds.map(({ what, asker, answers }) => {
     const each = answers.map(

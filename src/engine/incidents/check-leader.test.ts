@@ -48,11 +48,15 @@ describe('a Region without a majority for CheckLeader, on production timers', ()
     expect(run(['2.5s pause process=store-4', '2.5s pause process=store-5']).longestGap).toBeCloseTo(6, 1);
   });
 
-  test('also where the questions were lost before the links were healed', () => {
+  // The round begins at 3 s, one second after the last.
+  test.each([
+    [4.4, 2.4],
+    [8.5, 6],
+  ])('delays them until a cut heals at %d s, but at most by the time-out', (healedAt, gap) => {
     const script = [4, 5].flatMap((n) => [
       `2.9s fault id=n${n} fault=cut-link from=store-1 to=store-${n}`,
-      `4.4s heal id=n${n}`,
+      `${healedAt}s heal id=n${n}`,
     ]);
-    expect(run(script).longestGap).toBeCloseTo(6, 1);
+    expect(run(script).longestGap).toBeCloseTo(gap, 1);
   });
 });

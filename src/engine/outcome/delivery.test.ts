@@ -89,10 +89,14 @@ describe('a former writer leaves wrong rows in a database', () => {
     'cluster.changefeeds=[{"id":"cf-1","sink":"mysql://root@mysql-1:3306/?safe-mode=true"}]',
     `workload=[{"kind":"bank","id":"bank","accounts":40,"endAtUs":${endAt},"thinkUs":200000,"lockTtlMs":500}]`,
     'stopWhenDrained=false',
+    // A capture that notices the loss of its session sends no more statements.
+    'rules.off=["R-SUICIDE"]',
   ];
   const faults = [
-    // The statements have left by now, and their COMMIT has not.
-    '2.85s fault id=f fault=slow-link from=capture-a to=mysql-1 ways=one addUs=7s',
+    // BEGIN is delayed, so the former writer has no row locks that would make its successor wait.
+    '2.75s fault id=f fault=slow-link from=capture-a to=mysql-1 ways=one addUs=7s',
+    '4s heal id=f',
+    ...[1, 2, 3].map((n) => `3.5s fault id=s${n} fault=cut-link from=store-${n} to=capture-a`),
     '3.5s fault id=g fault=cut-link from=capture-a to=etcd-1',
   ];
 

@@ -31,12 +31,12 @@ test.each([
   [
     'R-REDO-APPLY-ALL',
     'point-in-time.differs',
-    9,
+    10,
     [
       cut('1.2s', 'capture-a', 's3'),
       cut('2.7s', 'capture-b', 'store-3'),
-      'at=3s heal id=capture-a',
-      ...REDO_AT('4.6s'),
+      'at=4s heal id=capture-a',
+      ...REDO_AT('5.6s'),
     ],
     [],
   ],
