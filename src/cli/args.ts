@@ -63,6 +63,16 @@ export function readArgs(argv: readonly string[], flags: FlagSpec): Result<Args>
   });
 }
 
+/** The same arguments, as if one flag had not been given. */
+export function withoutFlag(args: Args, hidden: string): Args {
+  return {
+    positional: args.positional,
+    has: (flag) => flag !== hidden && args.has(flag),
+    value: (flag) => (flag === hidden ? null : args.value(flag)),
+    all: (flag) => (flag === hidden ? [] : args.all(flag)),
+  };
+}
+
 /** `--help` counts anywhere. `-h` does not as the value of a flag or after `--`, where it may name a file. */
 export function asksForHelp(argv: readonly string[], flags: FlagSpec): boolean {
   if (argv.includes('--help')) return true;

@@ -7,6 +7,7 @@ import { isHang } from './job.ts';
 import { ROUND, Runner } from './runner.ts';
 import { shrunkOf } from './shrink.ts';
 import type { Dot, Failing, Find, HuntPlan, HuntState } from './state.ts';
+import { isUnchanged } from './state.ts';
 import type { PlannedTrial } from './trials.ts';
 import { Trials } from './trials.ts';
 import { addTried, NOTHING_TRIED, triedIn } from './tried.ts';
@@ -54,10 +55,10 @@ export async function hunt(
     const smallest = await shrunkOf(find, last, runner, (shrunk) => update({ shrunk }));
     const shrunk = await withNoticed(smallest, plan, runner);
     update({ shrunk });
+    // The scenario may do harm later on, which shrinking to its first violation has cut off.
+    const harmFrom = isUnchanged(plan, find.trial) ? find.trial : state.next;
     if (plan.harm && plan.off.length > 0 && goal.on === 'violation' && shrunk.noticed?.length === 0)
-      await huntHarm(shrunk, state.next, plan, trials.value, runner, (harm) =>
-        update({ phase: 'harm', harm }),
-      );
+      await huntHarm(shrunk, harmFrom, plan, trials.value, runner, (harm) => update({ phase: 'harm', harm }));
     if (plan.futures && !runner.halted)
       await exploreFutures(smallest, { goal, checks }, runner, (futures) =>
         update({ phase: 'futures', futures }),

@@ -37,6 +37,11 @@ export const DEFAULT_PLAN: HuntPlan = {
   harm: false,
 };
 
+/** Whether a trial is the plan's scenario as it is. Another seed, or one more fault, could spoil the race by which it fails. */
+export function isUnchanged({ scenario }: { readonly scenario: unknown }, trial: number): boolean {
+  return scenario !== null && trial === 0;
+}
+
 /** One trial. */
 export interface Dot {
   readonly trial: number;

@@ -1,6 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { Rng } from '../base/rng.ts';
+import { samePlain } from '../base/same.ts';
 import type { RuleSet, SystemConfig } from '../model/config.ts';
 import { US_PER_MS, US_PER_S } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
@@ -15,7 +16,7 @@ import { drawRace } from './draw/race.ts';
 import type { HuntJob, Played } from './job.ts';
 import { type branchOf, Leads } from './leads.ts';
 import { ROUND } from './runner.ts';
-import type { HuntPlan } from './state.ts';
+import { type HuntPlan, isUnchanged } from './state.ts';
 import { strained } from './strain.ts';
 import { forNemesis, vary, withOneIncident } from './vary.ts';
 import { must } from '../base/assert.ts';
@@ -81,6 +82,7 @@ export class Trials {
   }
 
   next(trial: number): PlannedTrial {
+    if (isUnchanged(this.plan, trial)) return this.unchanged();
     // The stories on a rule's topic are small and often enough, and a find in one is easier to read.
     const isOfStories =
       trial - this.plan.from < ROUND && this.accounts.some(({ base }) => base.use === 'script');
@@ -114,10 +116,19 @@ export class Trials {
     };
   }
 
+  private unchanged(): PlannedTrial {
+    const given = must(this.plan.scenario, 'the scenario of the plan');
+    const scenario = { ...given, rules: this.switched(given.rules, false), beats: [] };
+    const job = { scenario, nemesis: false, ...this.judging(given) };
+    return { job, plain: given.config, hear: () => undefined };
+  }
+
   private judging({ rules }: ScenarioDoc): Pick<HuntJob, 'goal' | 'checks' | 'control'> {
     const { goal, scenario } = this.plan;
     // With a fault of its own a system breaks more than what the rule guards.
-    const remedies = scenario === null && this.rules.some(({ given }) => given !== undefined);
+    const remedies = this.rules.some(
+      ({ given }) => given !== undefined && (scenario === null || hasSettings(scenario, given)),
+    );
     return {
       goal,
       checks: remedies ? this.rules.flatMap(({ guards }) => guards) : undefined,
@@ -189,6 +200,11 @@ export function rulesOf({ off }: HuntPlan): Result<readonly RuleSpec[]> {
   const unknown = off.find((id) => !RULE_IDS.includes(id));
   if (unknown === undefined) return ok(RULES.filter(({ id }) => off.includes(id)));
   return fail(`no rule ${JSON.stringify(unknown)}${didYouMean(unknown, RULE_IDS) || '; try rules'}`);
+}
+
+function hasSettings(scenario: ScenarioDoc, settings: readonly string[]): boolean {
+  const set = setPaths(scenario, settings);
+  return set.ok && samePlain(set.value.config, scenario.config);
 }
 
 /** The events that a base will have had in the middle of its next trial, per share: the lowest goes next. */

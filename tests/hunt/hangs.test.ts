@@ -188,7 +188,7 @@ describe('a trial', () => {
 
 test('a hunt finds a hang, and its link opens with the same check and exit code 1', async () => {
   const files = { 'lost.json': JSON.stringify(small(LOST_MAJORITY)) };
-  const { code, out } = await cli(['hunt', 'lost.json', '--budget', '1', '--json'], { files });
+  const { code, out } = await cli(['hunt', 'lost.json', '--from', '1', '--budget', '1', '--json'], { files });
   const { found } = JSON.parse(out) as HuntReport;
   expect([code, found?.check]).toEqual([1, 'not-drained']);
   const opened = await cli(['open', found?.link ?? '', '--json'], { real: true });
@@ -236,7 +236,9 @@ describe('the futures of a hang', () => {
 
   test('fail from the command that caused it, and not from the demand to recover @full', async () => {
     const files = { 'lost.json': JSON.stringify(small(LOST_MAJORITY, { workload: [] })) };
-    const { out } = await cli(['hunt', 'lost.json', '--budget', '1', '--futures', '--json'], { files });
+    const { out } = await cli(['hunt', 'lost.json', '--from', '1', '--budget', '1', '--futures', '--json'], {
+      files,
+    });
     expect((JSON.parse(out) as HuntReport).futures?.inevitable).toEqual({
       atMs: 500,
       command: expect.stringContaining('loseDisk') as string,

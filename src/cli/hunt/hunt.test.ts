@@ -37,12 +37,12 @@ test('nothing found exits with 0, and says what was tried', async () => {
   const { code, out } = await cli(words);
   expect(code).toBe(0);
   expect(out).toMatch(
-    /^Nothing found in 1 run .*1 judged to the end, \d+ of \d+ coverage points reached.*never reached: .*That proves nothing\. .* --from 8\.\n$/s,
+    /^Nothing found in 1 run .*1 judged to the end, \d+ of \d+ coverage points reached.*That proves nothing\. .* --from 8\.\n$/s,
   );
-  expect(JSON.parse((await cli([...words, '--json'])).out)).toMatchObject({
-    found: null,
-    tried: { runs: 1 },
-  });
+  const { found, tried } = JSON.parse((await cli([...words, '--json'])).out) as HuntReport;
+  expect([found, tried.runs]).toEqual([null, 1]);
+  expect(tried.marksNotReached).toContain('raft.leader-forced');
+  expect(out).not.toContain('raft.leader-forced');
 });
 
 test('Ctrl-C prints what was tried', async () => {
@@ -188,5 +188,32 @@ test.each([['hunt'], ['sweep', '--seeds', '0..9']])(
 test('a rule that is not found leads to its known failure, which is no find', async () => {
   const { code, out } = await cli(['hunt', '--off', 'R-RELAY-TERM', '--budget', '1']);
   expect(code).toBe(0);
-  expect(out).toMatch(/fr-late-read, is known to fail.*\nraftide exhibit R-RELAY-TERM --seeds 0\.\.0\n$/);
+  expect(out).toMatch(/fr-late-read, is known to fail.*\nraftide exhibit R-RELAY-TERM --seeds 0\.\.0\n/);
+  expect(out).toMatch(/\nraftide hunt fr-late-read --off R-RELAY-TERM --futures\n$/);
+});
+
+test('trial 0 is the scenario as it is, whatever --seed is', async () => {
+  const words = ['hunt', 'forgotten-lease', '--off', 'R-NO-EARLY-VOTE', '--budget', '1'];
+  const { code, out } = await cli(words);
+  expect(code).toBe(1);
+  expect(out).toMatch(/^The scenario fails as it is.*lease-disjoint fails/s);
+  expect(out).toContain('read-your-writes');
+  expect((await cli([...words, '--seed', '77'])).out).toBe(out);
+  expect((await cli([...words, '--from', '1'])).out).not.toContain('as it is');
+});
+
+test.each([
+  ['needs a setting', 'R-SAFE-INTERVAL'],
+  ['is off by default', 'R-RTS-HONOUR-DISCARD'],
+])('the command after a miss finds the failure of a rule that %s', async (_, rule) => {
+  const missed = await cli(['hunt', '--off', rule, '--budget', '1']);
+  const words = /^raftide (hunt .*) --futures$/m.exec(missed.out)?.[1]?.split(' ') ?? [];
+  const { out } = await cli([...words, '--json'], { interruptAfter: 2 });
+  expect(JSON.parse(out)).toMatchObject({ found: { trial: 0, control: 'clean' } });
+});
+
+test('the link of Shrink this failure names the rule of the control', async () => {
+  const link = '#/forgotten-lease?break=R-NO-EARLY-VOTE&hunt';
+  const { out } = await cli(['hunt', link, '--json'], { interruptAfter: 2 });
+  expect(JSON.parse(out)).toMatchObject({ off: ['R-NO-EARLY-VOTE'], found: { control: 'clean' } });
 });

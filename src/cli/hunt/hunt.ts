@@ -7,7 +7,7 @@ import { conditionOf } from '../../model/condition.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { baseOf } from '../../headless/link-base.ts';
-import { type Args, type FlagSpec, flagWords } from '../args.ts';
+import { type Args, type FlagSpec, flagWords, withoutFlag } from '../args.ts';
 import type { Command } from '../command.ts';
 import { BASE_FLAG, JOBS_FLAG, JSON_FLAG, PROGRESS_FLAG } from '../flags.ts';
 import { readLink } from '../link.ts';
@@ -47,7 +47,7 @@ export const HUNT: Command = {
   usage: ['[scenario]'],
   arguments: {
     '[scenario]':
-      "A story of the library, a JSON file, or the link of a run or a hunt. Without it the hunt draws its own scenarios, and with --off also starts from the stories of the rule's area.",
+      "A story of the library, a JSON file, or the link of a run or a hunt. Trial 0 runs it as it is, with its own seed. Without it the hunt draws its own scenarios, and with --off also starts from the stories of the rule's area.",
   },
   words: [0, 1],
   flags: {
@@ -191,14 +191,18 @@ async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
     const change = Object.keys(CHANGES).find((flag) => args.has(flag));
     return change === undefined ? ok(plan) : fail(`hunt: ${change} changes a scenario, and none is given`);
   }
-  const source = await loadSource(word, args, io);
+  // Here --seed chooses the series of trials, and the scenario keeps its own.
+  const source = await loadSource(word, withoutFlag(args, '--seed'), io);
   if (!source.ok) return source;
-  const { scenario } = source.value;
+  const { scenario, viewpoint } = source.value;
   const hasChangefeed =
     scenario.cluster.changefeeds.length > 0 || scenario.commands.some((each) => 'changefeed' in each);
   if (plan.goal.on === 'lag' && plan.goal.of !== 'write' && !hasChangefeed)
     return fail(`--goal: ${scenario.id} has no changefeed, and so no ${plan.goal.of} lag`);
-  return ok({ ...plan, scenario });
+  const { opens, brokenRule } = viewpoint;
+  const off =
+    opens === 'hunt' && brokenRule !== undefined ? [...new Set([brokenRule, ...plan.off])] : plan.off;
+  return ok({ ...plan, scenario, off });
 }
 
 /** The default plan with the seed and the budget of the flags. */

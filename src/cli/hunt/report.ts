@@ -1,7 +1,7 @@
 import { CHECKS } from '../../checks/index.ts';
 import { storyLeftOut } from '../../hunt/bases.ts';
 import type { Branching, Counts, Failing, Find, Futures, HuntPlan, HuntState } from '../../hunt/index.ts';
-import { FUTURES_PER_MOMENT, GOAL_MET, marksNotReached } from '../../hunt/index.ts';
+import { FUTURES_PER_MOMENT, GOAL_MET, isUnchanged, marksNotReached } from '../../hunt/index.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import type { TimersReport } from '../../model/timers.ts';
 import { timersText } from '../../model/timers.ts';
@@ -10,6 +10,7 @@ import { formatTimed } from '../../scenario/actions/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { timersReport } from '../../scenario/document/timers.ts';
 import { runAddress, writeAddress } from '../../scenario/link/address.ts';
+import { RULES } from '../../scenario/rules/index.ts';
 import { grouped, table } from '../table.ts';
 import { SOMETIMES_IDS } from '../../model/sometimes.ts';
 
@@ -144,7 +145,7 @@ export function huntText(report: HuntReport): string {
   if (found === null) return [...asides, ...triedLines(report), ...knownLines(report)].join('\n');
   return [
     ...asides,
-    ...stepLines(`Found in trial ${found.trial}, which starts from ${found.base}.`, found),
+    ...stepLines(leadOf(report, found), found),
     ...(futures === null ? [] : inevitableLines(futures)),
     `At ${moment(found.atMs)}, ${found.check === GOAL_MET ? 'the goal is met' : `${found.check} fails`}: ${found.words}`,
     ...noticedLines(found),
@@ -157,12 +158,21 @@ export function huntText(report: HuntReport): string {
   ].join('\n');
 }
 
+function leadOf(report: HuntReport, { trial, base, check }: Found): string {
+  if (!isUnchanged(report, trial)) return `Found in trial ${trial}, which starts from ${base}.`;
+  return `The scenario ${check === GOAL_MET ? 'meets the goal' : 'fails'} as it is; --from 1 searches for other runs.`;
+}
+
 function knownLines(report: HuntReport): readonly string[] {
   const story = storyLeftOut(report);
-  if (story === null) return [];
+  const rule = RULES.find(({ id }) => id === report.off[0]);
+  if (story === null || rule === undefined) return [];
+  const settings = (rule.given ?? []).map((setting) => ` --set ${setting}`).join('');
   return [
     `The rule’s own story, ${story}, is known to fail. The hunt leaves it out; this shows it:`,
-    `raftide exhibit ${report.off.join()} --seeds 0..0`,
+    `raftide exhibit ${rule.id} --seeds 0..0`,
+    'This shrinks it, and finds when it became inevitable:',
+    `raftide hunt ${story} --off ${rule.id}${settings} --futures`,
   ];
 }
 
@@ -227,7 +237,6 @@ function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {
     `${stopped ? 'Stopped. ' : ''}Nothing found in ${counted(runs, 'run')} (${grouped(events)} events): ${judged} judged to the end, ${reached} of ${SOMETIMES_IDS.length} coverage points reached.`,
 
     ...(actions.length > 0 ? [`    commands: ${list(actions.slice(0, ACTIONS_SHOWN))}${more}`] : []),
-    ...(never.length > 0 ? [`    never reached: ${never.join(', ')}`] : []),
     ...(notAtRest.length > 0 ? [`    did not come to rest: ${counted(notAtRest.length, 'run')}`] : []),
     `That proves nothing. To hunt on, repeat the command with --from ${next}.`,
   ];
