@@ -181,10 +181,30 @@ test('in random scenarios the page finds what the command finds with the same se
 
 test('a hunt without a find leads to the known failure of its rule, and back', async ({ page }) => {
   await page.goto('./#/hunt/R-RELAY-TERM');
+  await expect(page.getByRole('progressbar', { name: /^[1-9]\d* % of the budget spent/ })).toBeVisible();
+  await expect(button(page, 'Watch its story fail')).toBeVisible();
   await button(page, 'Stop').click();
   await expect(page.locator('[data-caption]')).toContainText('is known to fail');
   await button(page, 'Watch its story fail').click();
   await expect(page.locator('[data-side=broken]')).toBeVisible();
   await button(page, 'Back to the hunt').click();
   await expect(button(page, 'Watch its story fail')).toBeVisible();
+});
+
+test('Now break it shrinks the run shown, also after a reload, and with a rule that is off by default', async ({
+  page,
+}) => {
+  await withWorkers(page, 1);
+  await page.goto('./#/one-write?break=R-FENCE');
+  await button(page, 'Shrink this failure').click();
+  const expectFind = async () => {
+    await expect(button(page, 'Run 1, based on zombie-writer: fails')).toBeVisible();
+    await expect(screen(page)).toContainText('The scenario fails as it is.');
+    await expect(screen(page)).toContainText('With the rule on, the same steps do no harm.');
+  };
+  await expectFind();
+  await page.reload();
+  await expectFind();
+  await page.goBack();
+  await expect(button(page, 'Shrink this failure')).toBeVisible();
 });

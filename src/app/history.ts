@@ -2,7 +2,7 @@ import type { Result } from '../base/result.ts';
 import type { Address } from '../scenario/link/address.ts';
 import { CHOICE_KEYS } from '../scenario/link/choices.ts';
 import type { Viewpoint } from '../scenario/link/viewpoint.ts';
-import { brokenRuleOf, type Screen } from '../ui/state/screen.ts';
+import { brokenRuleOf, type HuntRequest, type Screen } from '../ui/state/screen.ts';
 import type { UiState, UiStore } from '../ui/state/store.ts';
 import { lessonAddress } from '../ui/state/viewpoint.ts';
 import { samePlain } from '../base/same.ts';
@@ -138,10 +138,21 @@ export async function fragmentFor(address: Address): Promise<Result<string>> {
 /** The address of a screen that does not depend on the open run. */
 async function addressOfScreen(screen: Screen): Promise<Address | null> {
   const { kind } = screen;
-  if (kind === 'hunt' && !('scenario' in screen.request))
-    return { kind, rule: 'rule' in screen.request ? screen.request.rule : null };
+  if (kind === 'hunt') return addressOfHunt(screen.request);
   if (kind !== 'layouts' || screen.request === 'address') return null;
   return { kind, request: screen.request ?? (await import('../scenario/layouts/presets.ts')).USUAL_REQUEST };
+}
+
+function addressOfHunt(request: HuntRequest): Address | null {
+  if (!('scenario' in request)) return { kind: 'hunt', rule: 'rule' in request ? request.rule : null };
+  const { scenario, brokenRule } = request;
+  if (brokenRule === undefined) return null;
+  return {
+    kind: 'run',
+    scenario,
+    viewpoint: { at: null, selection: null, brokenRule, opens: 'hunt' },
+    print: null,
+  };
 }
 
 /** The layouts and a hunt have their request in the address, and can change it without leaving the screen. */

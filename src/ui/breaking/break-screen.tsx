@@ -85,8 +85,15 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
             </button>
             {onward ?? (
               <>
-                <button type="button" className="btn" onClick={() => openHunt(page.store, { rule: rule.id })}>
-                  {say.header.hunt}
+                <button
+                  type="button"
+                  className="btn"
+                  disabled={both === null}
+                  onClick={() =>
+                    both !== null && openHunt(page.store, { scenario: both.scenario, brokenRule: rule.id })
+                  }
+                >
+                  {say.hunt.shrinkThis}
                 </button>
                 <button
                   type="button"

@@ -1,6 +1,6 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { GOAL_MET } from '../../hunt/index.ts';
+import { GOAL_MET, isUnchanged } from '../../hunt/index.ts';
 import type { Counts, Dot, Find, HuntPlan, HuntState } from '../../hunt/index.ts';
 import { formatMoment } from '../../model/time.ts';
 import { isDrawn } from './session.ts';
@@ -40,17 +40,18 @@ function Card({
 /** A dot for each trial. */
 export function DotsCard({
   dots,
-  state,
+  shown: { plan, state },
   onOpen,
 }: {
   dots: readonly Dot[];
-  state: HuntState;
+  shown: Session;
   onOpen: (dot: Dot) => void;
 }) {
   const places = PLACES * Math.max(1, Math.ceil(dots.length / PLACES));
   const failed = dots.filter(({ outcome }) => outcome === 'failed').length;
   const [unrelated] = state.unrelated;
   const words = say.hunt.dots;
+  const percent = Math.min(100, Math.floor((100 * state.tried.events) / plan.budget));
   // The smallest grid of this shape that has room for all.
   const columns = Math.min(30, Math.ceil(10 * Math.sqrt(places / PLACES)));
   return (
@@ -85,8 +86,14 @@ export function DotsCard({
           })}
         </div>
       </div>
+      {state.phase === 'hunting' && (
+        <label className="hunt-budget">
+          {words.spent(percent)}
+          <progress value={percent} max={100} />
+        </label>
+      )}
       {unrelated === undefined ? (
-        <p>{words.hint}</p>
+        <p>{state.find !== null && isUnchanged(plan, state.find.trial) ? words.unchanged : words.hint}</p>
       ) : (
         <p className="text-warn">{words.unrelated(unrelated.trial + 1, unrelated.finding.check)}</p>
       )}

@@ -1,7 +1,7 @@
 import { useEffect, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { storyLeftOut } from '../../hunt/bases.ts';
-import { FUTURES_PER_MOMENT } from '../../hunt/index.ts';
+import { FUTURES_PER_MOMENT, isUnchanged } from '../../hunt/index.ts';
 import type { Failing, HuntPlan } from '../../hunt/index.ts';
 import { formatMoment, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -74,7 +74,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         <div className="hunt-cards">
           <DotsCard
             dots={dots}
-            state={state}
+            shown={shown}
             onOpen={({ scenario, finding }) => void watch(scenario, finding?.at ?? 0)}
           />
           <ShrinkCard state={state} actions={tried.deeds} />
@@ -88,9 +88,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
         )}
         <footer className="hunt-foot">
           {timed !== null && <TimersLabel scenario={timed} />}
-          {!('rule' in request) && (
-            <SearchForm plan={plan} onChange={(change) => session.startOver(change)} />
-          )}
+          {hasChoices(request) && <SearchForm plan={plan} onChange={(change) => session.startOver(change)} />}
           <p>
             {rule !== null && (
               <>
@@ -130,10 +128,15 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   );
 }
 
-/** The story of the rule, once a hunt has ended without any find. */
+/** A hunt about one rule has its goal and its place already. */
+function hasChoices(request: HuntRequest): boolean {
+  return 'scenario' in request ? request.brokenRule === undefined : 'drawn' in request;
+}
+
+/** The story of the rule, as long as the hunt has no find. */
 function knownFailureOf({ plan, state, earlier }: Session): ScenarioDoc | null {
   const hasFound = state.find !== null || earlier.dots.some(({ outcome }) => outcome === 'failed');
-  return state.phase !== 'done' || hasFound ? null : libraryDoc(storyLeftOut(plan) ?? '');
+  return hasFound ? null : libraryDoc(storyLeftOut(plan) ?? '');
 }
 
 function sentenceOf({ plan, state, earlier, error }: Session): string {
@@ -149,7 +152,10 @@ function sentenceOf({ plan, state, earlier, error }: Session): string {
       : words.nothing(earlier.dots.length + dots.length);
   }
   const steps = shrunk.scenario.commands.length;
-  if (phase === 'shrinking') return words.shrinking(find.trial + 1, find.scenario.commands.length);
+  if (phase === 'shrinking')
+    return isUnchanged(plan, find.trial)
+      ? words.failsUnchanged
+      : words.shrinking(find.trial + 1, find.scenario.commands.length);
   const enough = words.enough(steps);
   const from = futures?.inevitable?.at;
   if (from === undefined) return words.both(enough, phase === 'done' && !stopped ? words.chance : '');

@@ -41,8 +41,11 @@ export function isDrawn({ scenario, off }: HuntPlan): boolean {
 function planOf(request: HuntRequest): HuntPlan {
   const plan = { ...DEFAULT_PLAN, futures: true, harm: true };
   if ('rule' in request) return { ...plan, off: [request.rule] };
-  if ('scenario' in request) return { ...plan, scenario: request.scenario, off: request.scenario.rules.off };
-  return { ...plan, budget: DRAWN_BUDGET };
+  if ('drawn' in request) return { ...plan, budget: DRAWN_BUDGET };
+  const { scenario, brokenRule } = request;
+  // A scenario does not list a rule that is off by default.
+  const { off } = scenario.rules;
+  return { ...plan, scenario, off: brokenRule === undefined ? off : [...new Set([brokenRule, ...off])] };
 }
 
 /** A find is reported while the phase is still `hunting`. Its long run is not worth drawing. */

@@ -4,7 +4,10 @@ import type { PathPlace } from '../../scenario/library/paths.ts';
 
 /** Where a hunt searches: with one rule off, in one scenario, or in drawn scenarios and races. */
 export type HuntRequest =
-  { readonly rule: string } | { readonly scenario: ScenarioDoc } | { readonly drawn: true };
+  | { readonly rule: string }
+  /** With `brokenRule` it is the failing run of Now break it, and need not be the open one. */
+  | { readonly scenario: ScenarioDoc; readonly brokenRule?: string | undefined }
+  | { readonly drawn: true };
 
 /** A hunt's progress is kept per request object, so sharing this one lets a visitor leave the hunt and resume it. */
 export const DRAWN_HUNT: HuntRequest = { drawn: true };

@@ -7,6 +7,7 @@ export const hunt = {
   hunt: {
     titleIn: (scenario: string) => `Find the failure: ${scenario}`,
     huntDrawn: 'Hunt for a failure in random scenarios',
+    shrinkThis: 'Shrink this failure',
     stop: 'Stop',
     huntOn: 'Hunt on',
     watchKnown: 'Watch its story fail',
@@ -22,6 +23,7 @@ export const hunt = {
       nothingMore: (count: number) => `No further failure in ${runs(count)}.`,
       shrinking: (run: number, steps: number) =>
         `Run ${run} fails after ${counted(steps, 'step')}. [[|How few will do?]]`,
+      failsUnchanged: 'The scenario fails as it is. [[|How few steps will do?]]',
       enough: (steps: number): string =>
         steps === 0
           ? 'The load alone is enough.'
@@ -42,6 +44,8 @@ export const hunt = {
         unrelated: 'fails with the rule on, too',
         'not-at-rest': 'did not come to rest',
       },
+      spent: (percent: number) => `${percent} % of the budget spent`,
+      unchanged: 'The scenario fails as it is. “Hunt on” searches for other failures.',
       hint: 'Each dot is a run. Click one to watch it.',
       unrelated: (run: number, check: string) =>
         `Run ${run} breaks ${check} with the rule on, too: a known hole, or a bug in Raftide.`,

@@ -5,6 +5,7 @@ export const hunt: Said<typeof english> = {
   hunt: {
     titleIn: (scenario) => `搜索故障：${scenario}`,
     huntDrawn: '在随机场景中搜索故障',
+    shrinkThis: '精简此故障',
     stop: '停止',
     huntOn: '继续搜索',
     watchKnown: '观看对应的反例',
@@ -19,6 +20,7 @@ export const hunt: Said<typeof english> = {
       stoppedAgain: '还没有新的运行结束就已停止。',
       nothingMore: (count) => `之后的 ${count} 次运行没有再出错。`,
       shrinking: (run, steps) => `第 ${run} 次运行在 ${steps} 步之后出错。[[|最少需要几步？]]`,
+      failsUnchanged: '该场景原样运行就会出错。[[|最少需要几步？]]',
       enough: (steps) => (steps === 0 ? '仅靠负载即可复现。' : `${steps} 步即可复现。`),
       inevitable: (moment, all) => `[[|从 ${moment} 起，${all} 个分支全部出错。]]`,
       always: (all) => `[[|从一开始，${all} 个分支就全部出错。]]`,
@@ -36,6 +38,8 @@ export const hunt: Said<typeof english> = {
         unrelated: '规则开启时同样出错',
         'not-at-rest': '未能恢复稳定',
       },
+      spent: (percent) => `已用预算 ${percent}%`,
+      unchanged: '该场景原样运行就会出错。“继续搜索”可寻找其他故障。',
       hint: '每个点是一次运行。点击即可观看。',
       unrelated: (run, check) =>
         `第 ${run} 次运行在规则开启时也违反 ${check}：这是已知漏洞，或 Raftide 的缺陷。`,
