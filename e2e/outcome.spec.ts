@@ -2,9 +2,11 @@ import { execFileSync } from 'node:child_process';
 import process from 'node:process';
 import type { Page } from '@playwright/test';
 import type { Report } from '../src/model/report.ts';
+import { staleLeader } from '../src/scenario/library/stale-leader.ts';
+import { encodeLink } from '../src/scenario/link/codec.ts';
 import { age, tenths } from '../src/ui/strings/format.ts';
 import { axeOn } from './axe.ts';
-import { act, expect, frameOf, freshTest, open, openTool, seek, test } from './helpers.ts';
+import { act, expect, frameOf, freshTest, open, openTool, painted, seek, test } from './helpers.ts';
 
 const badge = (page: Page) => page.locator('[data-result]');
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -205,4 +207,28 @@ test('on a phone every screen of a run has one badge, in sight @full', async ({ 
     await expect(badge(page)).toBeInViewport({ ratio: 1 });
     await expect(button(page, 'Copy link')).toBeInViewport({ ratio: 1 });
   }
+});
+
+freshTest('a run claims to have every write only until it has lost one', async ({ page }) => {
+  const claims = /every write up to|all copied|final below|writes replicated|has every change/;
+  const link = await encodeLink(
+    { ...staleLeader, rules: { off: ['R-CHECK-LEADER'] } },
+    { at: 0, selection: null },
+  );
+  if (!link.ok) throw new Error(link.error);
+  await open(page, link.value);
+  const wordsAt = async (at: string) => {
+    await seek(page, at);
+    await painted(page);
+    const paintedWords = await watchPaintedWords(page);
+    // Another width makes every canvas paint again.
+    await page.setViewportSize({ width: (page.viewportSize()?.width ?? 0) + 1, height: 900 });
+    await expect.poll(paintedWords).toContain('Checkpoint');
+    return `${await paintedWords()}\n${await page.locator('body').innerText()}`;
+  };
+  expect(await wordsAt('1.9s')).toMatch(/final below.*all copied.*every write up to/s);
+  expect(await wordsAt('8.6s')).not.toMatch(claims);
+  expect(await wordsAt('1h')).not.toMatch(claims);
+  const [delivery] = (await frameOf(page)).outcome.delivery;
+  await expect(page.locator('.stage-target')).toContainText(`${delivery?.wrong} keys are wrong`);
 });

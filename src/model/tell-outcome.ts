@@ -1,5 +1,6 @@
 import type { Delivery, Effect, Gap, Outcome, ReaderFigure } from './outcome.ts';
 import { furthestBehind, isLockWait, isStuck, lengthMs, SECOND_CLUSTER } from './outcome.ts';
+import { isAnyCheckpointRefuted } from './refuted.ts';
 import { isLostUpstream } from './verdict.ts';
 import type { DeliveryName, NamedRegions, OutcomeStatement, ReaderClause } from './words/outcome.ts';
 
@@ -157,7 +158,8 @@ function longestMs(gaps: readonly Gap[], atMs: number): number {
 }
 
 /** The changefeeds, then the views. Of several that are stuck the worst stands for the rest. */
-export function tellDelivery({ delivery, atRest }: Outcome): OutcomeStatement[] {
+export function tellDelivery(outcome: Outcome): OutcomeStatement[] {
+  const { delivery, atRest } = outcome;
   const changefeeds = delivery.filter(({ kind }) => kind === 'changefeed');
   const views = delivery.filter(({ kind }) => kind === 'view');
   const stuck = changefeeds.filter(isStuck);
@@ -177,7 +179,8 @@ export function tellDelivery({ delivery, atRest }: Outcome): OutcomeStatement[] 
   const last = furthestBehind(changefeeds, 'changefeed');
   if (told.length > 0 || last === null) return told;
   if (last.starting) return [['outcome.starting', nameOf(last)]];
-  const hasAll = atRest && changefeeds.every(({ lacking, lost }) => (lacking ?? 0) + lost === 0);
+  const hasAll =
+    atRest && changefeeds.every(({ lacking }) => (lacking ?? 0) === 0) && !isAnyCheckpointRefuted(outcome);
   return [hasAll ? ['outcome.has-all', nameOf(last)] : ['outcome.follows', nameOf(last), last.lagMs ?? 0]];
 }
 

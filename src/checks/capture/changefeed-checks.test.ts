@@ -181,7 +181,7 @@ describe('downstream equality', () => {
       .drained();
     const verdict = judge(downstreamEquality, history);
     expect(verdict.words).toEqual([
-      'The downstream cluster differs in 3 of 4 keys after everything was replicated: 1 missing, 1 stale, 1 extra; ' +
+      'The downstream cluster differs in 3 of 4 keys with nothing left in flight: 1 missing, 1 stale, 1 extra; ' +
         'key a, written upstream at 0 ms · 12, shows the version of 0 ms · 9',
     ]);
     expect(verdict.violations[0]).toMatchObject({ check: 'downstream-equality', region: 0, store: 0 });

@@ -18,5 +18,5 @@ export const markWords: WordsFor<MarkSentences> = {
   'mark.healed': (fault) => `healed: ${fault}`,
   'mark.outage': (region, more) =>
     `no working leader in Region ${region}${more > 0 ? ` and ${more} more` : ''}`,
-  'mark.drained': 'all writes replicated',
+  'mark.drained': 'no writes in flight',
 };

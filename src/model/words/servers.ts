@@ -132,7 +132,7 @@ export const serverWords: WordsFor<ServerSentences> = {
   'feed.set-by-operator': (state) => `${state} by the operator`,
   'feed.resumed-by-operator': 'resumed by the operator',
   'feed.updated': 'changed by the operator',
-  'feed.target-reached': (targetTs) => `everything up to ${formatTs(targetTs)} has arrived`,
+  'feed.target-reached': (targetTs) => `its checkpoint has reached ${formatTs(targetTs)}`,
   'feed.replicated-twice': (span, capture, other) =>
     `${span} is replicated by ${capture ?? 'no capture'} and by ${other}`,
   'feed.sink-failed': (capture, error) => `the sink on ${capture} gave up: ${error}`,

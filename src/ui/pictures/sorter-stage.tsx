@@ -1,6 +1,7 @@
 import type { TargetRow } from '../../model/frame.ts';
 import type { SentLine, SorterView } from '../../model/sorter-view.ts';
 import type { Ts } from '../../model/ts.ts';
+import { isAnyCheckpointRefuted, isResolvedTsRefuted } from '../../model/refuted.ts';
 import { rect, type Rect } from '../base/geometry.ts';
 import { fit } from '../base/text-width.ts';
 import type { RowProps } from '../stage/spot.tsx';
@@ -23,6 +24,7 @@ export function SorterStage({ axis, layout: stage, frame, changefeed, staging, s
   const { conceals = [] } = staging;
   const target = frame.targets.find((each) => each.changefeed === changefeed);
   const balances = conceals.includes('sum') ? null : (target?.balances ?? null);
+  const isRefuted = isResolvedTsRefuted(frame.outcome) || isAnyCheckpointRefuted(frame.outcome);
   return (
     <Sized>
       {(sheet) => {
@@ -38,7 +40,7 @@ export function SorterStage({ axis, layout: stage, frame, changefeed, staging, s
               data-watermark={view.watermark}
               data-depth={view.depth}
             >
-              <Labels {...props} balances={balances} />
+              <Labels {...props} isRefuted={isRefuted} balances={balances} />
               <Figure {...props} balances={balances} />
               {view.process === null ? (
                 <>
@@ -80,7 +82,8 @@ function Labels({
   view,
   layout: { em, left, markY, headingY, sent, isNarrow, hasShortLabels, hasStamps },
   balances,
-}: Props & { balances: TargetRow['balances'] }) {
+  isRefuted,
+}: Props & { balances: TargetRow['balances']; isRefuted: boolean }) {
   const words = say.sorter;
   const x = hasShortLabels ? 4 : 0.9 * em;
   const sentY = (sent[0]?.y ?? 0) + (sent.length > 1 || balances === null ? 0.9 : -0.1) * em;
@@ -107,7 +110,7 @@ function Labels({
           <Text x={left - 0.6 * em} y={markY + 0.2 * em} align="end" tone="water" isBold>
             {hasStamps && shortTs(view.watermark)}
           </Text>
-          {sent.length > 1 && (
+          {sent.length > 1 && !isRefuted && (
             <Text x={x} y={markY + 1.3 * em}>
               {words.complete}
             </Text>

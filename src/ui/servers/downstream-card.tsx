@@ -65,10 +65,11 @@ function AfterDisaster({ bill }: { bill: RecoveryReport }) {
   );
 }
 
-function stateOf({ way, claimedTs, rtoMs }: RecoveryReport): string {
+function stateOf({ way, claimedTs, rtoMs, equal }: RecoveryReport): string {
   if (way === null) return say.lane.notRecovered;
   if (way === 'switchover') return rtoMs === null ? say.lane.switching : say.lane.switched(age(rtoMs));
   if (rtoMs === null) return say.lane.recovering;
+  if (equal === false) return say.recovery.differs;
   return claimedTs === null
     ? say.lane.restored(age(rtoMs))
     : say.lane.recovered(age(physicalMs(claimedTs)), age(rtoMs));

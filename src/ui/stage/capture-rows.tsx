@@ -2,6 +2,7 @@ import { Fragment } from 'react';
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { CaptureRow, CaptureSpanRow } from '../../model/frame.ts';
 import { US_PER_S } from '../../model/time.ts';
+import { isCheckpointRefuted } from '../../model/refuted.ts';
 import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { cutOf } from '../base/cut-zones.ts';
@@ -300,6 +301,8 @@ function lagWords({
     return [words.behind(lagUs), words.waitsFor(tellOnStage(delivery.cause.says, frame))];
   if (isStarting(delivery)) return [words.starting, words.startingMeans];
   if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
+  if (isCheckpointRefuted(frame.outcome, delivery))
+    return [words.behind(lagUs), delivery.wrong > 0 ? words.wrongKeys(delivery.wrong) : ''];
   const { cachedUs, safeIntervalUs } = rawDelaysUs(scenario);
   const isMostlyRawKv =
     Math.min(cachedUs, safeIntervalUs) >= US_PER_S && lagUs > cachedUs + safeIntervalUs / 2;

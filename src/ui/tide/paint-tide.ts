@@ -18,6 +18,7 @@ import type { PaintContext } from '../stage/scene.ts';
 import { paintLine, STAMP_PX } from './paint-line.ts';
 import { holdOf } from '../causes/line.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
+import { isCheckpointRefuted, isResolvedTsRefuted } from '../../model/refuted.ts';
 
 const WAVE_PX = 46;
 /** More Lines than this would hide the stage, and mostly end at the same thing. */
@@ -284,7 +285,7 @@ type Mark = { readonly ts: Ts; readonly y: number } | null;
 
 /** The names stand in the margin and keep apart; thin lines lead from them to the levels that they name. */
 function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint: Mark): void {
-  const { colours, layout } = context;
+  const { colours, layout, frame, changefeed } = context;
   const { isCompact, unit } = layout;
   const words = say.story.stage;
   const lineH = Math.max(13, 17 * unit);
@@ -302,10 +303,18 @@ function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint
       top,
       Math.min(checkpointY, bottomY),
       words.resolvedTs,
-      words.resolvedMeans,
+      isResolvedTsRefuted(frame.outcome) ? '' : words.resolvedMeans,
       colours.s1,
     ],
-    ['tide:checkpoint', checkpoint, bottom, bottomY, words.checkpoint, words.checkpointMeans, colours.deep],
+    [
+      'tide:checkpoint',
+      checkpoint,
+      bottom,
+      bottomY,
+      words.checkpoint,
+      isCheckpointRefuted(frame.outcome, deliveryOf(frame, changefeed)) ? '' : words.checkpointMeans,
+      colours.deep,
+    ],
   ] as const) {
     const lettering = { colour, size: isCompact ? 12 : 15, weight: 600 };
     write(context, name, left, y, lettering);

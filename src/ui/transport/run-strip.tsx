@@ -76,7 +76,7 @@ export function RunStrip() {
   const axis = useMemo(() => stripAxis(w, horizonUs), [w, horizonUs]);
   const flags = useMemo(() => {
     const all = flagsOf({
-      // A run that is continued writes on, so “all writes replicated” no longer holds.
+      // A run that is continued writes on, so “no writes in flight” no longer holds.
       marks: commands.some(isContinuation) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
       commands,
       draft,

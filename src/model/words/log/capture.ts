@@ -19,7 +19,7 @@ export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'puller.lock-resolved': ({ capture, key, lockTs, commitTs }) =>
     `${capture} resolves the lock of ${key}: transaction ${formatTs(lockTs)} ${fate(commitTs)}`,
   'puller.resolved': ({ changefeed, capture, span, ts }) =>
-    `Changefeed ${changefeed}: ${capture} has every change of span ${span} up to ${formatTs(ts)}`,
+    `Changefeed ${changefeed}: on ${capture} the resolved ts of span ${span} reaches ${formatTs(ts)}`,
   'sink.sent': ({ capture, span, rows }) =>
     `${capture} sends ${rows === 1 ? 'one row' : `${rows} rows`} of ${span} downstream`,
   'sink.memory': ({ capture, changefeed, used, quota }) =>
@@ -27,9 +27,9 @@ export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'sink.wrote': ({ changefeed, capture, key, ts }) =>
     `Changefeed ${changefeed}: ${capture} has written ${key} at ${formatTs(ts)} downstream`,
   'sink.flushed': ({ changefeed, capture, span, ts }) =>
-    `Changefeed ${changefeed}: ${capture} has written all of span ${span} up to ${formatTs(ts)} downstream`,
+    `Changefeed ${changefeed}: ${capture} reports span ${span} as written downstream up to ${formatTs(ts)}`,
   'changefeed.checkpoint': ({ changefeed, checkpoint, heldBy }) =>
-    `Changefeed ${changefeed}: everything up to ${formatTs(checkpoint)} has arrived downstream${heldBy === '' ? '' : `; held by ${heldBy}`}`,
+    `Changefeed ${changefeed}: the checkpoint reaches ${formatTs(checkpoint)}${heldBy === '' ? '' : `; held by ${heldBy}`}`,
   'changefeed.overwritten': ({ changefeed, checkpoint }) =>
     `Changefeed ${changefeed}: the operator sets its checkpoint to ${formatTs(checkpoint)}`,
   'changefeed.writes-to': ({ changefeed, sink }) => `Changefeed ${changefeed} writes to ${sink}`,

@@ -40,9 +40,9 @@ export const recoveryLines: LinesFor<RecoveryEvent['kind']> = {
   'recovery.served': ({ client }) =>
     `${client} has committed a transaction in the downstream cluster: the service is back`,
   'backup.began': ({ process, storage, backupTs }) =>
-    `${process} backs raw keys up into ${storage}, complete up to ${formatTs(backupTs)}`,
+    `${process} backs raw keys up into ${storage}, with the backup ts ${formatTs(backupTs)}`,
   'backup.ended': ({ process, backupTs, files, keys, bytes }) =>
     `${process} has finished the backup: [backup-total-regions=${files}] [backup-ts=${backupTs}] [total-kv=${keys}] [total-kv-size=${bytes}B]`,
   'backup.restored': ({ process, backupTs, keys }) =>
-    `${process} has restored ${some(keys, 'key')}: every change up to ${formatTs(backupTs)}, and some later ones`,
+    `${process} has restored ${some(keys, 'key')} from the backup of ${formatTs(backupTs)}`,
 };

@@ -2,7 +2,7 @@ import type { RunEvent } from '../../events/run.ts';
 import type { LinesFor } from './lines.ts';
 
 export const runLines: LinesFor<RunEvent['kind']> = {
-  'run.drained': () => 'All writes are done and replicated: both clusters must now be equal',
+  'run.drained': () => 'All writes are done and none is in flight: both clusters must now be equal',
   'run.recovered': () => 'Every Region serves, and everything has caught up',
   'run.stuck': ({ words }) => `The run makes no more progress: ${words}`,
   'check.violated': ({ check, words }) => `Check ${check} is violated: ${words}`,

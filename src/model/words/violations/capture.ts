@@ -250,7 +250,7 @@ export const captureViolations: WordsFor<
       ...(stale > 0 ? [`${stale} stale`] : []),
       ...(extra > 0 ? [`${extra} extra`] : []),
     ];
-    return `The downstream cluster differs in ${different} of ${keys} keys after everything was replicated: ${parts.join(', ')}; ${example}`;
+    return `The downstream cluster differs in ${different} of ${keys} keys with nothing left in flight: ${parts.join(', ')}; ${example}`;
   },
   'difference.missing': (key, ts) => `key ${key}, written upstream at ${formatTs(ts)}, is missing`,
   'difference.extra': (key) => `key ${key} should not be there`,

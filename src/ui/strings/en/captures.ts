@@ -38,7 +38,7 @@ export const captures = {
     missing: 'missing',
     stale: 'behind',
     extra: 'extra',
-    drained: 'all changes have arrived',
+    drained: 'nothing is in flight',
     behind: 'behind upstream',
     newestLost: 'of the newest data lost',
     lostTxns: (count: string) => `${count} transactions that clients were told are committed`,

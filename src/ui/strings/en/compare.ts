@@ -61,7 +61,7 @@ export const compare = {
       events: 'events handled',
       simMs: 'simulated, ms',
       ok: 'no check violated',
-      drained: 'load finished and fully replicated',
+      drained: 'load finished, nothing in flight',
       outcome: '',
       atRest: 'at rest',
       safety: 'checks',

@@ -91,6 +91,8 @@ export const stage = {
     rawKvAdds: (cachedUs: number, safeUs: number) =>
       `: RawKV adds ${tenths(cachedUs)} of cached timestamps and a safe interval of ${tenths(safeUs)}`,
     behindMeans: ': it has every write up to the checkpoint',
+    wrongKeys: (keys: number) =>
+      `, and ${keys} ${keys === 1 ? 'key is' : 'keys are'} wrong below the checkpoint`,
     /** What holds the checkpoint now need not have caused the lag so far. */
     waitsFor: (cause: string) => `; ${cause}`,
     starting: 'starting',

@@ -19,16 +19,16 @@ export const captureLines: LinesFor<CaptureEvent['kind']> = {
   'puller.lock-resolved': ({ capture, key, lockTs, commitTs }) =>
     `${capture} 清理 ${key} 的锁：事务 ${formatTs(lockTs)} ${fate(commitTs)}`,
   'puller.resolved': ({ changefeed, capture, span, ts }) =>
-    `Changefeed ${changefeed}：${capture} 已收到 span ${span} 截至 ${formatTs(ts)} 的全部变更`,
+    `Changefeed ${changefeed}：${capture} 上 span ${span} 的 resolved ts 推进到 ${formatTs(ts)}`,
   'sink.sent': ({ capture, span, rows }) => `${capture} 把 ${span} 的 ${rows} 行发往下游`,
   'sink.memory': ({ capture, changefeed, used, quota }) =>
     `${capture} 为 ${changefeed} 的下游缓存 ${used} 字节，上限 ${quota}`,
   'sink.wrote': ({ changefeed, capture, key, ts }) =>
     `Changefeed ${changefeed}：${capture} 已把 ${formatTs(ts)} 的 ${key} 写到下游`,
   'sink.flushed': ({ changefeed, capture, span, ts }) =>
-    `Changefeed ${changefeed}：${capture} 已把 span ${span} 截至 ${formatTs(ts)} 的变更全部写到下游`,
+    `Changefeed ${changefeed}：${capture} 报告 span ${span} 已向下游写到 ${formatTs(ts)}`,
   'changefeed.checkpoint': ({ changefeed, checkpoint, heldBy }) =>
-    `Changefeed ${changefeed}：截至 ${formatTs(checkpoint)} 的变更均已同步${heldBy === '' ? '' : `；受阻于 ${heldBy}`}`,
+    `Changefeed ${changefeed}：checkpoint 推进到 ${formatTs(checkpoint)}${heldBy === '' ? '' : `；受阻于 ${heldBy}`}`,
   'changefeed.overwritten': ({ changefeed, checkpoint }) =>
     `Changefeed ${changefeed}：运维人员把 checkpoint 设为 ${formatTs(checkpoint)}`,
   'changefeed.writes-to': ({ changefeed, sink }) => `Changefeed ${changefeed} 写入 ${sink}`,

@@ -36,9 +36,9 @@ export const recoveryLines: LinesFor<RecoveryEvent['kind']> = {
   'recovery.reversed': ({ changefeed }) => `Changefeed ${changefeed} 将把变更从下游集群同步回原上游`,
   'recovery.served': ({ client }) => `${client} 在下游集群提交了一个事务：服务已恢复`,
   'backup.began': ({ process, storage, backupTs }) =>
-    `${process} 把 RawKV 数据备份到 ${storage}，保证 ${formatTs(backupTs)} 之前的数据完整`,
+    `${process} 把 RawKV 数据备份到 ${storage}，backup ts 为 ${formatTs(backupTs)}`,
   'backup.ended': ({ process, backupTs, files, keys, bytes }) =>
     `${process} 完成备份：[backup-total-regions=${files}] [backup-ts=${backupTs}] [total-kv=${keys}] [total-kv-size=${bytes}B]`,
   'backup.restored': ({ process, backupTs, keys }) =>
-    `${process} 恢复了 ${keys} 个 key：包含截至 ${formatTs(backupTs)} 的全部变更和部分更晚的变更`,
+    `${process} 从 ${formatTs(backupTs)} 的备份恢复了 ${keys} 个 key`,
 };

@@ -38,7 +38,7 @@ export const captures: Said<typeof english> = {
     missing: '缺失',
     stale: '落后',
     extra: '多出',
-    drained: '所有变更均已同步',
+    drained: '没有在途的变更',
     behind: '落后于上游',
     newestLost: '的最新数据丢失',
     lostTxns: (count: string) => `${count} 个已向客户端确认提交的事务`,

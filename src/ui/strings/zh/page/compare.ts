@@ -62,7 +62,7 @@ export const compare: Said<typeof english> = {
       events: '处理的事件',
       simMs: '模拟时间，ms',
       ok: '检查全部通过',
-      drained: '负载结束且同步完成',
+      drained: '负载结束且没有在途写入',
       outcome: '',
       atRest: '已静止',
       safety: '检查',

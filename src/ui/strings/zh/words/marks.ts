@@ -5,5 +5,5 @@ export const marksZh: WordsFor<MarkSentences> = {
   'mark.healed': (fault) => `已解除：${fault}`,
   'mark.outage': (region, more) =>
     `Region ${region}${more > 0 ? ` 及另外 ${more} 个` : ' '}没有正常工作的 leader`,
-  'mark.drained': '所有写入均已同步',
+  'mark.drained': '没有在途写入',
 };

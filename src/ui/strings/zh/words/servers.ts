@@ -45,7 +45,7 @@ export const serversZh: WordsFor<ServerSentences> = {
   'feed.set-by-operator': (state) => `由运维人员设为 ${state}`,
   'feed.resumed-by-operator': '由运维人员恢复',
   'feed.updated': '由运维人员更改',
-  'feed.target-reached': (targetTs) => `已同步到 ${formatTs(targetTs)}`,
+  'feed.target-reached': (targetTs) => `checkpoint 已到达 ${formatTs(targetTs)}`,
   'feed.replicated-twice': (span, capture, other) =>
     `${span} 同时由 ${capture ?? '无 capture'} 和 ${other} 同步`,
   'feed.sink-failed': (capture, error) => `${capture} 上的 sink 已停止重试：${error}`,

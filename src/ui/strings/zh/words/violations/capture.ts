@@ -100,7 +100,7 @@ export const captureZh: WordsFor<
       ...(stale > 0 ? [`过时 ${stale} 个`] : []),
       ...(extra > 0 ? [`多出 ${extra} 个`] : []),
     ];
-    return `同步完成后，下游集群的 ${keys} 个 key 中有 ${different} 个不一致：${parts.join('，')}；${example}`;
+    return `已没有在途的变更，但下游集群的 ${keys} 个 key 中有 ${different} 个不一致：${parts.join('，')}；${example}`;
   },
   'difference.missing': (key, ts) => `上游写于 ${formatTs(ts)} 的 key ${key} 缺失`,
   'difference.extra': (key) => `key ${key} 不应存在`,
