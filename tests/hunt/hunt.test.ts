@@ -213,3 +213,10 @@ test('races recover, and reach states of a replica that take several events in o
     expect.arrayContaining(['merge.rolled-back', 'raft.snapshot-destroys-peer', 'raft.joint-state-entered']),
   );
 });
+
+test('the harm of a scenario is found although shrinking to its first violation has cut it off', async () => {
+  const scenario = storyOf('h1-transfer-without-flush');
+  const { last } = await statesOf({ scenario, off: [RULE], harm: true, budget: 1 });
+  expect(last.shrunk?.noticed).toEqual([]);
+  expect(last.harm?.find).toMatchObject({ trial: 0, scenario: { seed: scenario.seed } });
+});
