@@ -180,8 +180,10 @@ test('in random scenarios the page finds what the command finds with the same se
 });
 
 test('a hunt without a find leads to the known failure of its rule, and back', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('./#/hunt/R-RELAY-TERM');
   await expect(page.getByRole('progressbar', { name: /^[1-9]\d* % of the budget spent/ })).toBeVisible();
+  await expect(page.locator('.hunt-dots button').first()).toBeInViewport({ ratio: 0.9 });
   await expect(button(page, 'Watch its story fail')).toBeVisible();
   await button(page, 'Stop').click();
   await expect(page.locator('[data-caption]')).toContainText('is known to fail');
@@ -195,10 +197,11 @@ test('Now break it shrinks the run shown, also after a reload, and with a rule t
   page,
 }) => {
   await withWorkers(page, 1);
+  await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('./#/one-write?break=R-FENCE');
   await button(page, 'Shrink this failure').click();
   const expectFind = async () => {
-    await expect(button(page, 'Run 1, based on zombie-writer: fails')).toBeVisible();
+    await expect(button(page, 'Run 1, based on zombie-writer: fails')).toBeInViewport({ ratio: 0.9 });
     await expect(screen(page)).toContainText('The scenario fails as it is.');
     await expect(screen(page)).toContainText('With the rule on, the same steps do no harm.');
   };

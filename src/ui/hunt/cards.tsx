@@ -11,8 +11,8 @@ import { say, tell } from '../strings/index.ts';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 
-/** The grid has at least so many places, and grows by so many. */
-const PLACES = 60;
+/** The grid has at least so many places, and grows by so many. With more, a low window scrolls the first row out of sight. */
+const PLACES = 40;
 
 function Card({
   number,
