@@ -6,7 +6,17 @@ import { staleLeader } from '../src/scenario/library/stale-leader.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
 import { age, tenths } from '../src/ui/strings/format.ts';
 import { axeOn } from './axe.ts';
-import { act, expect, frameOf, freshTest, open, openTool, painted, seek, test } from './helpers.ts';
+import {
+  act,
+  expect,
+  frameOf,
+  freshTest,
+  open,
+  openTool,
+  painted as settled,
+  seek,
+  test,
+} from './helpers.ts';
 
 const badge = (page: Page) => page.locator('[data-result]');
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
@@ -219,7 +229,7 @@ freshTest('a run claims to have every write only until it has lost one', async (
   await open(page, link.value);
   const wordsAt = async (at: string) => {
     await seek(page, at);
-    await painted(page);
+    await settled(page);
     const paintedWords = await watchPaintedWords(page);
     // Another width makes every canvas paint again.
     await page.setViewportSize({ width: (page.viewportSize()?.width ?? 0) + 1, height: 900 });

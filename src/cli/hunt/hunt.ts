@@ -191,6 +191,10 @@ async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
     const change = Object.keys(CHANGES).find((flag) => args.has(flag));
     return change === undefined ? ok(plan) : fail(`hunt: ${change} changes a scenario, and none is given`);
   }
+  return withScenario(plan, word, args, io);
+}
+
+async function withScenario(plan: HuntPlan, word: string, args: Args, io: Io): Promise<Result<HuntPlan>> {
   // Here --seed chooses the series of trials, and the scenario keeps its own.
   const source = await loadSource(word, withoutFlag(args, '--seed'), io);
   if (!source.ok) return source;

@@ -40,7 +40,7 @@ export function SorterStage({ axis, layout: stage, frame, changefeed, staging, s
               data-watermark={view.watermark}
               data-depth={view.depth}
             >
-              <Labels {...props} isRefuted={isRefuted} balances={balances} />
+              <Labels {...props} saysComplete={layout.sent.length > 1 && !isRefuted} balances={balances} />
               <Figure {...props} balances={balances} />
               {view.process === null ? (
                 <>
@@ -82,8 +82,8 @@ function Labels({
   view,
   layout: { em, left, markY, headingY, sent, isNarrow, hasShortLabels, hasStamps },
   balances,
-  isRefuted,
-}: Props & { balances: TargetRow['balances']; isRefuted: boolean }) {
+  saysComplete,
+}: Props & { balances: TargetRow['balances']; saysComplete: boolean }) {
   const words = say.sorter;
   const x = hasShortLabels ? 4 : 0.9 * em;
   const sentY = (sent[0]?.y ?? 0) + (sent.length > 1 || balances === null ? 0.9 : -0.1) * em;
@@ -110,7 +110,7 @@ function Labels({
           <Text x={left - 0.6 * em} y={markY + 0.2 * em} align="end" tone="water" isBold>
             {hasStamps && shortTs(view.watermark)}
           </Text>
-          {sent.length > 1 && !isRefuted && (
+          {saysComplete && (
             <Text x={x} y={markY + 1.3 * em}>
               {words.complete}
             </Text>
