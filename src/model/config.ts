@@ -33,14 +33,25 @@ export interface RuleSet {
   readonly on?: readonly string[];
 }
 
+/** Decides, each time that a server consults one rule, whether it holds. `engine/fork` switches a rule on in mid-run with it. */
+export interface RuleSwitch {
+  readonly rule: string;
+  consult(): boolean;
+}
+
+/** A document never has a switch. */
+export interface RunRules extends RuleSet {
+  readonly switch?: RuleSwitch;
+}
+
 /** A rule of the real systems: it holds unless it is switched off. */
-export function ruleOn(rules: RuleSet, id: string): boolean {
-  return !rules.off.includes(id);
+export function ruleOn(rules: RunRules, id: string): boolean {
+  return rules.switch?.rule === id ? rules.switch.consult() : !rules.off.includes(id);
 }
 
 /** A rule that the real systems lack: it holds only where it is switched on. */
-export function extraRuleOn(rules: RuleSet, id: string): boolean {
-  return (rules.on ?? []).includes(id);
+export function extraRuleOn(rules: RunRules, id: string): boolean {
+  return rules.switch?.rule === id ? rules.switch.consult() : (rules.on ?? []).includes(id);
 }
 
 /** Whether anything that leaders do depends on where replicas are. */

@@ -35,14 +35,12 @@ export class TsoService {
   /** Until then (monotonic µs) nobody else can lead; a PD of one member always does. */
   leaseUntilUs = Infinity;
   private reign = 0;
-  private readonly postCheck: boolean;
   private readonly rules: RuleSet;
 
   constructor(config: PdConfig, cluster: ClusterName, savedMs: number, rules: RuleSet) {
     this.config = config;
     this.cluster = cluster;
     this.rules = rules;
-    this.postCheck = ruleOn(rules, 'R-TSO-POSTCHECK');
     this.allocator = new TsoAllocator(config.tsoWindowMs, savedMs, rules);
   }
 
@@ -119,7 +117,7 @@ export class TsoService {
     const last = this.allocator.grant(count);
     if (last === null) return false;
     // Generated is not granted: the lease may have run out meanwhile, in a long pause.
-    if (this.postCheck && ctx.monotonicUs() >= this.leaseUntilUs) {
+    if (ctx.monotonicUs() >= this.leaseUntilUs && ruleOn(this.rules, 'R-TSO-POSTCHECK')) {
       ctx.sometimes('pd.lease-ended-before-grant');
       this.answer(from, id, TS_ZERO, 0, ['tso.not-leader'], ctx);
       return true;

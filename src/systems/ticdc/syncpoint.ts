@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts';
 import { hash32 } from '../../base/hash.ts';
 import type { AwaitedReply } from '../../model/awaited.ts';
-import { ruleOn } from '../../model/config.ts';
+import { ruleOn, type RuleSet } from '../../model/config.ts';
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import { syncpointKey } from '../../model/record-key.ts';
 import { syncpointValue } from '../../model/recovery.ts';
@@ -57,7 +57,7 @@ export class Syncpoints implements TxnWriter {
     private readonly spec: ChangefeedSpec,
     private readonly everyMs: number,
     private next: Ts,
-    private readonly keepsRow: boolean,
+    private readonly rules: RuleSet,
     private readonly pointsMax: number,
     readonly tikv: TikvClient,
   ) {}
@@ -69,14 +69,7 @@ export class Syncpoints implements TxnWriter {
     const reachedMs = physicalMs(checkpoint) + (logicalOf(checkpoint) > 0 ? 1 : 0);
     const next = composeTs(Math.ceil(reachedMs / everyMs) * everyMs, 0);
     const tikv = new TikvClient(env.recoveryPdMembers ?? [env.recoveryPd], env.config.client);
-    const points = new Syncpoints(
-      spec,
-      everyMs,
-      next,
-      ruleOn(env.rules, 'R-SYNCPOINT-KEEP'),
-      ctx.limit('ticdc.syncpoints'),
-      tikv,
-    );
+    const points = new Syncpoints(spec, everyMs, next, env.rules, ctx.limit('ticdc.syncpoints'), tikv);
     if (spec.syncpointAlign === 'resolved') points.dueUs = ctx.monotonicUs() + syncpointIntervalUs;
     return points;
   }
@@ -134,7 +127,7 @@ export class Syncpoints implements TxnWriter {
     const ms = physicalMs(this.next);
     const known = readIndexRow(index);
     // A deposed owner may come with a point that the retention has deleted already.
-    if (this.keepsRow && known.some((other) => other >= ms)) return [];
+    if (known.some((other) => other >= ms) && ruleOn(this.rules, 'R-SYNCPOINT-KEEP')) return [];
     const kept = [...new Set([...known, ms])]
       .filter((other) => (ms - other) * US_PER_MS <= syncpointRetentionUs)
       .slice(-this.pointsMax);
@@ -172,7 +165,7 @@ export class Syncpoints implements TxnWriter {
       this.spec,
       this.everyMs,
       this.next,
-      this.keepsRow,
+      this.rules,
       this.pointsMax,
       this.tikv.clone(),
     );

@@ -1,5 +1,6 @@
 import type { Ts } from '../../model/ts.ts';
 import type { NoTimestamp } from '../../model/words/servers.ts';
+import { ruleOn, type RuleSet } from '../../model/config.ts';
 
 /** Consecutive timestamps of one physical tick: `next … end − 1` are unused. */
 interface Batch {
@@ -22,11 +23,11 @@ export class BatchList {
   /** Old batches below this start still wait to be cleared; only used when clear and insert are not atomic. */
   private clearBelow = 0;
   private readonly capacity: number;
-  private readonly atomicClear: boolean;
+  private readonly rules: RuleSet;
 
-  constructor(capacity: number, atomicClear: boolean) {
+  constructor(capacity: number, rules: RuleSet) {
     this.capacity = capacity;
-    this.atomicClear = atomicClear;
+    this.rules = rules;
   }
 
   /** Unused timestamps in all batches. */
@@ -67,7 +68,7 @@ export class BatchList {
       return ['tso.fell-back'];
     }
     if (needFlush) {
-      if (this.atomicClear) this.clear();
+      if (ruleOn(this.rules, 'R-CLEAR-INSERT-ATOMIC')) this.clear();
       else this.clearBelow = next;
     }
     this.batches.push({ next, end: last + 1 });
@@ -89,7 +90,7 @@ export class BatchList {
   }
 
   clone(): BatchList {
-    const copy = new BatchList(this.capacity, this.atomicClear);
+    const copy = new BatchList(this.capacity, this.rules);
     copy.batches = this.batches.map((batch) => ({ next: batch.next, end: batch.end }));
     copy.unused = this.unused;
     copy.clearBelow = this.clearBelow;

@@ -96,7 +96,7 @@ export class BatchTsoProvider {
     this.rules = rules;
     const ahead = Math.ceil(config.allocAheadUs / config.renewUs);
     this.cacheMultiplier = ruleOn(rules, 'R-BATCH-LIST') ? Math.max(1, Math.min(ahead, BATCH_LIST_MAX)) : 1;
-    this.list = new BatchList(this.cacheMultiplier, ruleOn(rules, 'R-CLEAR-INSERT-ATOMIC'));
+    this.list = new BatchList(this.cacheMultiplier, rules);
   }
 
   /** The smallest cached timestamp, or null when the cache is used up (then `requestRenew(false, waiter)`). */

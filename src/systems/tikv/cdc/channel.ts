@@ -2,6 +2,7 @@ import type { CdcConfig } from '../../../model/config.ts';
 import type { ChangefeedId, ProcessId, StoreId } from '../../../model/ids.ts';
 import type { Context } from '../../../sim/actor.ts';
 import type { CdcEventBatch, CdcResolved } from '../msg.ts';
+import type { CdcRules } from './rules.ts';
 
 export type EventFeedMessage = CdcEventBatch | CdcResolved;
 
@@ -34,21 +35,21 @@ interface Channel {
 export class Channels {
   private readonly store: StoreId;
   private readonly config: CdcConfig;
-  private readonly limited: boolean;
+  private readonly rules: CdcRules;
   private byStream = new Map<StreamId, Channel>();
   /** Bytes in all channels. */
   used = 0;
   private largest = 0;
 
-  constructor(store: StoreId, config: CdcConfig, limited: boolean) {
+  constructor(store: StoreId, config: CdcConfig, rules: CdcRules) {
     this.store = store;
     this.config = config;
-    this.limited = limited;
+    this.rules = rules;
   }
 
   /** True when `bytes` more would exceed the quota. */
   isCongested(bytes: number): boolean {
-    return this.limited && this.used + bytes > this.config.sinkMemoryQuotaBytes;
+    return this.used + bytes > this.config.sinkMemoryQuotaBytes && this.rules.congestion;
   }
 
   waitingFor(stream: StreamId): number {
@@ -116,7 +117,7 @@ export class Channels {
   }
 
   clone(): Channels {
-    const copy = new Channels(this.store, this.config, this.limited);
+    const copy = new Channels(this.store, this.config, this.rules);
     for (const [stream, channel] of this.byStream)
       copy.byStream.set(stream, { ...channel, messages: channel.messages.slice() });
     copy.used = this.used;

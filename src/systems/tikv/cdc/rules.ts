@@ -1,48 +1,28 @@
-import { extraRuleOn, ruleOn } from '../../../model/config.ts';
 import type { RuleSet } from '../../../model/config.ts';
+import { ruleFlags, type RuleFlags } from '../../../model/rule-flags.ts';
 
-/** The rules this folder knows, read once. */
-export interface CdcRules {
-  readonly fifoEndpoint: boolean;
-  readonly checkLeader: boolean;
-  readonly checkEpoch: boolean;
-  readonly rtsHonourDiscard: boolean;
-  readonly earlyQuorum: boolean;
-  readonly globalMinLock: boolean;
-  readonly noRtsBeforeInit: boolean;
-  readonly snapshotAtomic: boolean;
-  readonly observeId: boolean;
-  readonly noEventAfterError: boolean;
-  readonly epochEvent: boolean;
-  readonly destroyEvent: boolean;
-  readonly keepObserving: boolean;
-  readonly congestion: boolean;
-  readonly trackLocks: boolean;
-  readonly scanLocks: boolean;
-  readonly onePc: boolean;
-  readonly oldValue: boolean;
-}
+export const CDC_RULES = {
+  fifoEndpoint: 'R-FIFO-ENDPOINT',
+  checkLeader: 'R-CHECK-LEADER',
+  checkEpoch: 'R-CHECK-EPOCH',
+  rtsHonourDiscard: 'R-RTS-HONOUR-DISCARD',
+  earlyQuorum: 'R-EARLY-QUORUM',
+  globalMinLock: 'R-GLOBAL-MIN-LOCK',
+  noRtsBeforeInit: 'R-NO-RTS-BEFORE-INIT',
+  snapshotAtomic: 'R-SNAPSHOT-ATOMIC',
+  observeId: 'R-OBSERVE-ID',
+  noEventAfterError: 'R-NO-EVENT-AFTER-ERROR',
+  epochEvent: 'R-EPOCH-EVENT',
+  destroyEvent: 'R-DESTROY-EVENT',
+  keepObserving: 'R-KEEP-OBSERVING',
+  congestion: 'R-CONGESTION',
+  trackLocks: 'R-TXN-TRACK-LOCKS',
+  scanLocks: 'R-TXN-SCAN-LOCKS',
+  onePc: 'R-CDC-ONE-PC',
+  oldValue: 'R-CDC-OLD-VALUE',
+};
 
-export function cdcRules(rules: RuleSet): CdcRules {
-  const on = (id: string): boolean => ruleOn(rules, id);
-  return {
-    fifoEndpoint: on('R-FIFO-ENDPOINT'),
-    checkLeader: on('R-CHECK-LEADER'),
-    checkEpoch: on('R-CHECK-EPOCH'),
-    rtsHonourDiscard: extraRuleOn(rules, 'R-RTS-HONOUR-DISCARD'),
-    earlyQuorum: on('R-EARLY-QUORUM'),
-    globalMinLock: on('R-GLOBAL-MIN-LOCK'),
-    noRtsBeforeInit: on('R-NO-RTS-BEFORE-INIT'),
-    snapshotAtomic: on('R-SNAPSHOT-ATOMIC'),
-    observeId: on('R-OBSERVE-ID'),
-    noEventAfterError: on('R-NO-EVENT-AFTER-ERROR'),
-    epochEvent: on('R-EPOCH-EVENT'),
-    destroyEvent: on('R-DESTROY-EVENT'),
-    keepObserving: on('R-KEEP-OBSERVING'),
-    congestion: on('R-CONGESTION'),
-    trackLocks: on('R-TXN-TRACK-LOCKS'),
-    scanLocks: on('R-TXN-SCAN-LOCKS'),
-    onePc: on('R-CDC-ONE-PC'),
-    oldValue: on('R-CDC-OLD-VALUE'),
-  };
-}
+export type CdcRules = RuleFlags<typeof CDC_RULES>;
+
+export const cdcRules = (rules: RuleSet): CdcRules =>
+  ruleFlags(rules, CDC_RULES, [CDC_RULES.rtsHonourDiscard]);

@@ -39,7 +39,7 @@ export class CdcState {
   constructor(store: Store) {
     this.s = store;
     this.rules = cdcRules(store.options.rules);
-    this.channels = new Channels(store.storeId, store.options.config.cdc, this.rules.congestion);
+    this.channels = new Channels(store.storeId, store.options.config.cdc, this.rules);
   }
 
   enqueue(task: Task, ctx: Context): void {

@@ -18,7 +18,6 @@ import type {
   MemoryStorage,
   Message as RaftMessage,
   RawNode,
-  RuleId,
   Settings,
   Snapshot,
 } from '../../../raft/index.ts';
@@ -45,6 +44,8 @@ import type {
   ReplicaObserver,
   TxnServer,
 } from './observers.ts';
+import { followSwitch, ruleFlags } from '../../../model/rule-flags.ts';
+import { RAFT_RULES, STORE_RULES, type StoreRules } from './rules.ts';
 
 /** How a store is set up. Shared by all its incarnations and clones. */
 export interface StoreOptions {
@@ -87,48 +88,6 @@ export interface StoreOptions {
   /** This store's stream of chance, for election timeouts; forked per peer. */
   readonly rng: Rng;
 }
-
-/** The rules this folder knows, read once. */
-export interface StoreRules {
-  readonly flushLeader: boolean;
-  readonly flushMerge: boolean;
-  readonly syncGate: boolean;
-  readonly termCheck: boolean;
-  readonly lockBeforeTs: boolean;
-  readonly secondTs: boolean;
-  readonly observeBeforeAck: boolean;
-  readonly tsInLatch: boolean;
-  readonly rmtLeader: boolean;
-  readonly rmtSplit: boolean;
-  readonly rmtMerge: boolean;
-  readonly rmtSnap: boolean;
-  readonly rmtAppended: boolean;
-  readonly hlcResolved: boolean;
-  readonly mergeCatchupByIndex: boolean;
-  readonly rollbackMajority: boolean;
-  readonly mergeAtomicDestroy: boolean;
-  readonly mergeFlagRestore: boolean;
-  readonly leaseSuspectEarly: boolean;
-  readonly readEpochRecheck: boolean;
-  readonly noEarlyVote: boolean;
-  readonly locksSplit: boolean;
-  readonly locksTransfer: boolean;
-  readonly locksMerge: boolean;
-}
-
-/** Raft rules by their name in scenarios. */
-const RAFT_RULES: readonly (readonly [string, RuleId])[] = [
-  ['R-COMMIT-OWN-TERM', 'commit-own-term'],
-  ['R-VOTE-AFTER-PERSIST', 'vote-after-persist'],
-  ['R-ACK-AFTER-PERSIST', 'ack-after-persist'],
-  ['R-JOINT-BOTH-HALVES', 'joint-commit-both-halves'],
-  ['R-VOTE-LOG-CHECK', 'vote-log-check'],
-  ['R-READ-QUORUM', 'read-quorum'],
-  ['R-READ-OWN-TERM', 'read-own-term'],
-  ['R-READ-CTX-UNIQUE', 'read-context-unique'],
-  ['R-RELAY-OWN-ACK', 'relay-own-ack'],
-  ['R-RELAY-TERM', 'relay-term'],
-];
 
 /** What a flush of the disk makes durable for one peer. */
 export interface RaftWrite {
@@ -305,33 +264,7 @@ export class Store {
     this.engine = KvEngine.over(options.strings);
     this.pd = new PdMembers(options.pdMembers ?? [options.pd]);
     this.timestamps = new StoreTimestamps(options.config, options.rules, this.pd, options.cachesTimestamps);
-    const on = (id: string): boolean => ruleOn(options.rules, id);
-    this.rules = {
-      flushLeader: on('R-FLUSH-LEADER'),
-      flushMerge: on('R-FLUSH-MERGE'),
-      syncGate: on('R-SYNC-GATE'),
-      termCheck: on('R-TERM-CHECK'),
-      lockBeforeTs: on('R-LOCK-BEFORE-TS'),
-      secondTs: on('R-SECOND-TS'),
-      observeBeforeAck: on('R-OBSERVE-BEFORE-ACK'),
-      tsInLatch: on('R-TS-IN-LATCH'),
-      rmtLeader: on('R-RMT-LEADER'),
-      rmtSplit: on('R-RMT-SPLIT'),
-      rmtMerge: on('R-RMT-MERGE'),
-      hlcResolved: on('R-HLC-RESOLVED'),
-      rmtSnap: on('R-RMT-SNAP'),
-      rmtAppended: on('R-RMT-APPENDED'),
-      mergeCatchupByIndex: on('R-MERGE-CATCHUP-BY-INDEX'),
-      rollbackMajority: on('R-ROLLBACK-MAJORITY'),
-      mergeAtomicDestroy: on('R-MERGE-ATOMIC-DESTROY'),
-      mergeFlagRestore: on('R-MERGE-FLAG-RESTORE'),
-      leaseSuspectEarly: on('R-LEASE-SUSPECT-EARLY'),
-      readEpochRecheck: on('R-READ-EPOCH-RECHECK'),
-      noEarlyVote: on('R-NO-EARLY-VOTE'),
-      locksSplit: on('R-LOCKS-SPLIT'),
-      locksTransfer: on('R-LOCKS-TRANSFER'),
-      locksMerge: on('R-LOCKS-MERGE'),
-    };
+    this.rules = ruleFlags(options.rules, STORE_RULES);
   }
 
   get storeId(): StoreId {
@@ -488,7 +421,7 @@ export class Store {
 /** How a store configures raft. */
 function raftSettingsOf({ config, rules, limits }: StoreOptions): Settings {
   const { raft, replication } = config;
-  return resolveConfig({
+  const settings = resolveConfig({
     electionTick: raft.electionTicks,
     heartbeatTick: raft.heartbeatTicks,
     maxSizePerMsg: raft.maxSizePerMsgBytes,
@@ -517,6 +450,11 @@ function raftSettingsOf({ config, rules, limits }: StoreOptions): Settings {
             afterMiss: replication.afterMiss,
             snapshotFrom: replication.snapshotFrom,
           },
-    rules: { off: RAFT_RULES.filter(([name]) => !ruleOn(rules, name)).map(([, id]) => id) },
+    rules: { off: RAFT_RULES.filter(([id]) => !ruleOn(rules, id)).map(([, name]) => name) },
   });
+  // The core reads only its settings, and knows of no switch.
+  for (const [id, , flag] of RAFT_RULES) followSwitch(settings.rules, rules, { [flag]: id });
+  if (raft.preVote) followSwitch(settings, rules, { preVote: 'R-PREVOTE' });
+  if (raft.checkQuorum) followSwitch(settings, rules, { checkQuorum: 'R-CHECK-QUORUM' });
+  return settings;
 }

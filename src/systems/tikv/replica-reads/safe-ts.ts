@@ -5,7 +5,7 @@ import { minTs } from '../../../model/ts.ts';
 import type { Ts } from '../../../model/ts.ts';
 import type { Context, Timer } from '../../../sim/actor.ts';
 import type { TsoRequest, TsoResponse } from '../../pd/msg.ts';
-import { cdcRules } from '../cdc/rules.ts';
+import { CDC_RULES } from '../cdc/rules.ts';
 import type { CheckLeaderResponse } from '../msg.ts';
 import type { ObservedCommand } from '../raftstore/observers.ts';
 import type { Peer } from '../raftstore/peer.ts';
@@ -19,6 +19,7 @@ import type { Lock } from '../txn-records.ts';
 import type { ReadProgress } from './read-progress.ts';
 import { decodeRawKey } from '../../../model/key.ts';
 import type { Held } from '../../../model/words/held.ts';
+import { ruleFlags } from '../../../model/rule-flags.ts';
 
 /** The locks of a Region, as its leader has followed them since its scan at this term and version. */
 interface Tracked {
@@ -54,10 +55,7 @@ export class SafeTsResolver {
     private readonly progress: ReadProgress,
     former?: SafeTsResolver,
   ) {
-    const rules = {
-      ...cdcRules(s.options.rules),
-      rtsHonourDiscard: ruleOn(s.options.rules, 'R-SAFE-TS-MERGE-STOP'),
-    };
+    const rules = ruleFlags(s.options.rules, { ...CDC_RULES, rtsHonourDiscard: 'R-SAFE-TS-MERGE-STOP' });
     this.rounds = former?.rounds.clone(s) ?? new Rounds(s, rules, 'safe-ts');
     this.asking = former?.asking ?? 0;
     this.isHurried = former?.isHurried ?? false;

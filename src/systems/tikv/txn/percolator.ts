@@ -29,20 +29,18 @@ import type { Lock } from '../txn-records.ts';
 import { acquire } from './pessimistic-lock.ts';
 import { answerOnly, keyIsLocked, lockInfo } from './result.ts';
 import type { KeyLock, ResponseBody, Result } from './result.ts';
+import type { RuleFlags } from '../../../model/rule-flags.ts';
 
 /** The rules of Percolator that a scenario may switch off. */
-export interface TxnRules {
-  /** R-TXN-CONFLICT-CHECK */
-  readonly conflictCheck: boolean;
-  /** R-TXN-ROLLBACK-RECORD */
-  readonly rollbackRecord: boolean;
-  /** R-TXN-MAX-TS */
-  readonly maxTsPush: boolean;
-  /** R-TXN-LOCK-NEWEST */
-  readonly lockNewest: boolean;
-  /** R-TXN-LOST-LOCK */
-  readonly lostLock: boolean;
-}
+export const TXN_RULES = {
+  conflictCheck: 'R-TXN-CONFLICT-CHECK',
+  rollbackRecord: 'R-TXN-ROLLBACK-RECORD',
+  maxTsPush: 'R-TXN-MAX-TS',
+  lockNewest: 'R-TXN-LOCK-NEWEST',
+  lostLock: 'R-TXN-LOST-LOCK',
+};
+
+export type TxnRules = RuleFlags<typeof TXN_RULES>;
 
 /** A command that names its keys. */
 export type KeyCommand = Exclude<TxnCommandMessage, KvPrepareFlashback | KvFlashback>;

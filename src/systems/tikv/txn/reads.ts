@@ -46,11 +46,9 @@ const LOCK_BYTES = 48;
  */
 export class TxnReads {
   private readonly s: Store;
-  private readonly mindLocks: boolean;
 
   constructor(store: Store) {
     this.s = store;
-    this.mindLocks = ruleOn(store.options.rules, 'R-TXN-READ-LOCKS');
   }
 
   on(from: ProcessId, message: TxnReadMessage, ctx: Context): void {
@@ -100,7 +98,10 @@ export class TxnReads {
     }
     const key = encodeRawKey(message.key);
     const minded = (lock: Lock | null): lock is Lock =>
-      this.mindLocks && lock !== null && conflicts(lock, ts) && !bypass.includes(lock.startTs);
+      lock !== null &&
+      conflicts(lock, ts) &&
+      !bypass.includes(lock.startTs) &&
+      ruleOn(s.options.rules, 'R-TXN-READ-LOCKS');
     const lock = [s.locks.txnLock(key), lockOf(s.engine, key)].find(minded);
     if (lock !== undefined) {
       ctx.sometimes('txn.read-meets-memory-lock', lock === s.locks.txnLock(key), message.region);

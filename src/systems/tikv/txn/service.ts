@@ -19,7 +19,7 @@ import { STORAGE_LANE } from '../rawkv/service.ts';
 import { regionTag } from '../../../model/effect.ts';
 import { flashback } from './flashback.ts';
 import { Actions, picksCommitTs } from './percolator.ts';
-import type { TxnRules } from './percolator.ts';
+import { TXN_RULES, type TxnRules } from './percolator.ts';
 import { checkRequest, isFlashback, traceRefused } from './check.ts';
 import { Latches } from './latches.ts';
 import type { KeyError, TxnCommandMessage } from './msg.ts';
@@ -28,6 +28,7 @@ import type { ResponseBody, Result } from './result.ts';
 import { Waiters } from './waiters.ts';
 import type { Waiter, WaiterHost } from './waiters.ts';
 import { withKeysOfRegion } from './whole-region.ts';
+import { ruleFlags } from '../../../model/rule-flags.ts';
 
 /** A command on its way through the scheduler. Frozen. */
 interface Task {
@@ -62,7 +63,6 @@ export class TxnService implements TxnServer, WaiterHost {
   private readonly rules: TxnRules;
   readonly reads: TxnReads;
   waiters: Waiters;
-  private readonly memoryLocks: boolean;
   private latches = new Latches();
   private readonly tasks = new Map<number, Task>();
   private nextTask = 1;
@@ -71,15 +71,7 @@ export class TxnService implements TxnServer, WaiterHost {
     this.s = store;
     this.reads = new TxnReads(store);
     this.waiters = new Waiters(store, this);
-    const on = (id: string): boolean => ruleOn(store.options.rules, id);
-    this.rules = {
-      conflictCheck: on('R-TXN-CONFLICT-CHECK'),
-      rollbackRecord: on('R-TXN-ROLLBACK-RECORD'),
-      maxTsPush: on('R-TXN-MAX-TS'),
-      lockNewest: on('R-TXN-LOCK-NEWEST'),
-      lostLock: on('R-TXN-LOST-LOCK'),
-    };
-    this.memoryLocks = on('R-TXN-MEMORY-LOCK');
+    this.rules = ruleFlags(store.options.rules, TXN_RULES);
   }
 
   clone(store: Store): TxnService {
@@ -226,7 +218,7 @@ export class TxnService implements TxnServer, WaiterHost {
   }
 
   private lockInMemory(region: RegionId, result: Result, ctx: Context): string[] {
-    if (!this.memoryLocks) return [];
+    if (!ruleOn(this.s.options.rules, 'R-TXN-MEMORY-LOCK')) return [];
     const sinceUs = ctx.monotonicUs();
     return result.memoryLocks.map(({ key, lock }) => {
       this.s.locks.lockTxn(key, { region, key: decodeRawKey(key), ts: lock.startTs, sinceUs }, lock);

@@ -1,0 +1,27 @@
+import { extraRuleOn, ruleOn, type RunRules } from './config.ts';
+
+/** Rule ids by the names of their flags. */
+type RuleTable = Readonly<Record<string, string>>;
+
+export type RuleFlags<Table> = { readonly [Name in keyof Table]: boolean };
+
+/** Rules as plain booleans, for hot paths. `extra` lists those that the real systems lack. */
+export function ruleFlags<Table extends RuleTable>(
+  rules: RunRules,
+  table: Table,
+  extra: readonly string[] = [],
+): RuleFlags<Table> {
+  // A copy has the table's shape. Adding the fields one by one would make a slower dictionary.
+  const flags: Record<string, unknown> = { ...table };
+  for (const [name, id] of Object.entries(table))
+    flags[name] = (extra.includes(id) ? extraRuleOn : ruleOn)(rules, id);
+  followSwitch(flags, rules, table);
+  return flags as RuleFlags<Table>;
+}
+
+/** If the run has a switch for a rule of the table, its flag consults the switch at every read. */
+export function followSwitch(flags: object, { switch: live }: RunRules, table: RuleTable): void {
+  if (live === undefined) return;
+  for (const [name, id] of Object.entries(table))
+    if (id === live.rule) Object.defineProperty(flags, name, { get: () => live.consult() });
+}
