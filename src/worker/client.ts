@@ -112,6 +112,7 @@ class Client implements EngineClient {
   sorter: Calls['sorter'] = (...args) => this.call(async () => this.remote.sorter(...args));
   followWrite: Calls['followWrite'] = (...args) => this.call(async () => this.remote.followWrite(...args));
   compare: Calls['compare'] = (...args) => this.call(async () => this.remote.compare(...args));
+  findFork: Calls['findFork'] = (...args) => this.call(async () => this.remote.findFork(...args));
   heat: Calls['heat'] = (...args) => this.call(async () => this.remote.heat(...args));
   spaceTime: Calls['spaceTime'] = (...args) => this.call(async () => this.remote.spaceTime(...args));
   prospects: Calls['prospects'] = (...args) => this.call(async () => this.remote.prospects(...args));

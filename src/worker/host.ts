@@ -33,6 +33,8 @@ import { FormerRun } from './former-run.ts';
 import { Latest } from './latest.ts';
 import type { Changed, EngineCalls, Loaded, Met, Moved, Refused, TraceFormat } from './protocol.ts';
 import { LIVES_FILTER, TxnLives } from '../model/txn-lives.ts';
+import type { Failure, Work } from '../engine/fork/index.ts';
+import type { Fork } from '../model/fork.ts';
 
 /** Items between two looks at the clock: well below a millisecond of work. */
 const SLICE_ITEMS = 64;
@@ -56,6 +58,7 @@ function noWork() {
     ownWrites: new Latest<ReturnType<EngineCore['followCommand']>>(),
     captionFinders: new Latest<ReturnType<EngineCore['findCaptions']>>(),
     followers: new Latest<ReturnType<EngineCore['followWrite']>>(),
+    forks: new Latest<{ readonly search: Work<Fork>; state: Fork | number }>(),
     comparisons: new Latest<Result<Comparison>>(),
   };
 }
@@ -187,6 +190,17 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     if (!made.ok) return made;
     within(budgetMs, () => made.value.advance(SLICE_ITEMS));
     return made.value.effects === null ? 'pending' : ok(made.value.effects);
+  }
+
+  async findFork(failure: Failure, budgetMs: number): Promise<Fork | number> {
+    const { findFork } = await import('../engine/fork/index.ts');
+    const work = this.work.forks.get(null, failure, () => ({ search: findFork(failure), state: 0 }));
+    within(budgetMs, () => {
+      if (typeof work.state !== 'number') return true;
+      work.state = work.search.next().value;
+      return false;
+    });
+    return work.state;
   }
 
   async followWrite(

@@ -34,6 +34,8 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
 import type { TxnLife } from '../model/txn-life.ts';
+import type { Failure } from '../engine/fork/index.ts';
+import type { Fork } from '../model/fork.ts';
 
 export type { TraceFilter, TraceWindow, WrittenFile };
 
@@ -131,6 +133,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   raftMessage(name: MessageName): Promise<RaftMessageContent | null>;
   /** What differs between two runs beyond chance, whatever is loaded. It works for about `budgetMs`: ask again while the answer is `pending`. */
   compare(a: ComparedRun, b: ComparedRun, budgetMs: number): Promise<Result<readonly Effect[]> | 'pending'>;
+  /** Why a run fails without a rule, whatever is loaded. It works for about `budgetMs`: ask again while the answer is the share that is done. */
+  findFork(failure: Failure, budgetMs: number): Promise<Fork | number>;
   /** Key space × time between two moments, in at most so many cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow>;
   /**
@@ -203,7 +207,17 @@ export interface Met<F = Frame, M = readonly MarkRow[]> extends Moved<F, M> {
 /** An engine on loan, for another run than the open one. */
 export type SpareEngine = Pick<
   EngineCalls,
-  'prepare' | 'load' | 'advance' | 'seek' | 'rewrite' | 'series' | 'summary' | 'report' | 'trace' | 'compare'
+  | 'prepare'
+  | 'load'
+  | 'advance'
+  | 'seek'
+  | 'rewrite'
+  | 'series'
+  | 'summary'
+  | 'report'
+  | 'trace'
+  | 'compare'
+  | 'findFork'
 > & {
   close(): void;
 };

@@ -34,6 +34,7 @@ export class Spares {
       summary: async (...args) => lent().summary(...args),
       report: async () => lent().report(),
       trace: async (...args) => lent().trace(...args),
+      findFork: async (...args) => lent().findFork(...args),
       compare: async (...args) => lent().compare(...args),
     };
   };

@@ -100,21 +100,7 @@ export class Analysis {
   ) {
     this.scenario = scenario;
     this.forPage = forPage;
-    this.judges =
-      from?.judges.clone() ??
-      Judges.of(
-        Basis.of(
-          scenario.config,
-          hasPoints(scenario),
-          scenario.cluster.changefeeds,
-          scenario.cluster.tables,
-          hasReaders(scenario)
-            ? Math.max(...readersOf(scenario).map(({ stalenessUs }) => stalenessUs))
-            : null,
-          farthestUs(scenario),
-        ),
-        checksOf(scenario, checks),
-      );
+    this.judges = from?.judges.clone() ?? judgesOf(scenario, checks);
     const { basis } = this.judges;
     this.counter = forPage && isImported(scenario) ? new ImportedCounter(scenario, from?.counter) : null;
     this.freshness = new Freshness(
@@ -433,6 +419,21 @@ const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
   restart: 'heal',
   resume: 'heal',
 };
+
+/** The checks of a run that has not begun. */
+export function judgesOf(scenario: ScenarioDoc, checks?: readonly string[]): Judges {
+  return Judges.of(
+    Basis.of(
+      scenario.config,
+      hasPoints(scenario),
+      scenario.cluster.changefeeds,
+      scenario.cluster.tables,
+      hasReaders(scenario) ? Math.max(...readersOf(scenario).map(({ stalenessUs }) => stalenessUs)) : null,
+      farthestUs(scenario),
+    ),
+    checksOf(scenario, checks),
+  );
+}
 
 /** The checks that are named, or else those that the document can give something to judge. */
 function checksOf(scenario: ScenarioDoc, ids: readonly string[] | undefined): readonly CheckSpec[] {

@@ -25,7 +25,7 @@ import { parseScenario } from '../document/parse.ts';
 import { dropSecrets } from '../document/secrets.ts';
 import { sameScenario, toSparse } from '../document/sparse.ts';
 import { DOCUMENT_VERSION } from '../document/upgrades.ts';
-import { BREAKABLE_RULES } from '../rules/index.ts';
+import { GUARDED_RULES } from '../rules/index.ts';
 
 /**
  * The links of runs. A run and the viewpoint on it are kept apart:
@@ -302,7 +302,7 @@ function readShown(name: string, value: string): Partial<Viewpoint> | null {
   if (name === 'look' && isLook(value)) return { look: value };
   if (name === 'tool' && isTool(value)) return { tool: value };
   if (name === 'stop' && /^[1-9]\d{0,8}$/.test(value)) return { stop: Number(value) };
-  if (name === 'break' && BREAKABLE_RULES.some(({ id }) => id === value)) return { brokenRule: value };
+  if (name === 'break' && GUARDED_RULES.some(({ id }) => id === value)) return { brokenRule: value };
   if (name === 'vary' || name === 'point') return { [name]: withoutSecretsInText(value) };
   if (name === 'edit' || name === 'hunt') return { opens: name };
   if (name === 'clicks' && /^\d{1,6}(-\d{1,6})*$/.test(value))

@@ -200,7 +200,8 @@ export function stagesRace(story: string): boolean {
   return story !== '' && RULES.some((entry) => entry.story === story);
 }
 
+/** Rules whose absence a check can notice. */
+export const GUARDED_RULES: readonly RuleSpec[] = RULES.filter(({ guards }) => guards.length > 0);
+
 /** Rules that a story can show broken. */
-export const BREAKABLE_RULES: readonly RuleSpec[] = RULES.filter(
-  ({ story, guards }) => story !== '' && guards.length > 0,
-);
+export const BREAKABLE_RULES: readonly RuleSpec[] = GUARDED_RULES.filter(({ story }) => story !== '');

@@ -8,15 +8,20 @@ import { keptFor } from '../state/viewpoint.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Sentence } from '../widgets/sentence.tsx';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
-import type { Both } from './run-both.ts';
+import type { Halves } from './run-both.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tellRule, tellStory } from '../strings/index.ts';
 import { unitStyle, useVenue } from '../widgets/use-venue.ts';
 import './breaking.css';
 import { PAGE_HOST } from '../state/page-host.ts';
 import { BothRuns } from './both-runs.tsx';
-import { isAbout, useBoth, type BothState } from './use-both.ts';
+import { isAbout, useBoth, useReady, type BothState } from './use-both.ts';
 import { PAUSED } from '../state/playback.ts';
+import type { Fork } from '../../model/fork.ts';
+import type { SimTime } from '../../model/time.ts';
+import { ForkView } from './fork/fork-view.tsx';
+import { words } from './fork/tell-fork.ts';
+import { useFork } from './fork/use-fork.ts';
 
 /** What a viewer needs to take both runs in, and not longer. */
 const PLAYS_MS = 5_000;
@@ -28,7 +33,7 @@ interface BreakProps {
   readonly onward?: ReactNode;
 }
 
-/** A rule's story with the rule and without it, side by side, stopped at the harm. */
+/** What breaks without a rule, and why. */
 export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   const page = usePage();
   const rule = ruleById(id);
@@ -36,25 +41,25 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   useEffect(() => page.store.setState(PAUSED), [page, rule]);
   const state = useBoth(rule);
   const both = 'both' in state ? state.both : null;
-  const { share, again } = usePlayed(both);
+  const halves = both?.halves ?? null;
+  const search = useFork(id, both);
+  const fork = typeof search === 'number' ? null : search;
+  useReady(id, both === null ? !('share' in state) : fork !== null);
+  const { share, again } = usePlayed(halves);
   const open = useUi((all) => all.scenario);
   const ownCaption = useUi((all) => all.ownCaption);
   const venue = useVenue();
   if (rule === null) return null;
   const story = isAbout(open, rule) ? open : libraryDoc(rule.story);
   const leave = () => showBroken(page.store, null);
-  const lookAround = async () => {
+  const stepAt = fork?.cards.find(({ isStep }) => isStep)?.at;
+  // The broken run gets an entry in the history, so that Back returns here, and to the visitor's own run.
+  const lookAround = async (at: SimTime | undefined) => {
     if (both === null) return;
-    const viewpoint = {
-      at: both.damage.at,
-      selection: null,
-      ...keptFor(both.scenario, page.store.getState()),
-    };
-    // Another story gets an entry in the history, so that Back finds the visitor's own run.
-    if (both.scenario.id !== open?.id) return page.openDocument(both.scenario, viewpoint);
-    leave();
-    const loaded = await page.controller.load(both.scenario, viewpoint);
-    if (!loaded.ok) page.controller.toast('problem', loaded.error);
+    const { scenario, damage } = both;
+    const kept = keptFor(scenario, page.store.getState());
+    await page.openDocument(scenario, { ...kept, at: at ?? damage.at, selection: null });
+    page.store.setState({ ruleLeft: id });
   };
 
   return (
@@ -66,23 +71,36 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
         data-view="breaking"
         aria-label={say.breaking.screen}
       >
-        <Sentence words={ownCaption ?? captionOf(state, story, share)} />
-        {'share' in state && (
-          <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
-        )}
-        {both !== null && <BothRuns both={both} share={share} />}
+        <Sentence words={ownCaption ?? captionOf(state, story, fork)} />
+        <div className="breaking-body">
+          {'share' in state && (
+            <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
+          )}
+          {halves !== null && <BothRuns halves={halves} share={share} />}
+          {both !== null &&
+            (typeof search === 'number' ? (
+              <label className="breaking-search">
+                {words().searching}
+                <progress value={search} className="breaking-progress" />
+              </label>
+            ) : (
+              <ForkView fork={search} rule={rule} both={both} onOpen={(at) => void lookAround(at)} />
+            ))}
+        </div>
         <footer className="breaking-foot">
           <p>
-            <strong>{say.breaking.ruleOff}</strong> {tellRule(rule)} <code>{rule.id}</code>{' '}
+            <strong>{say.breaking.ruleOff}</strong> {fork === null && tellRule(rule)} <code>{rule.id}</code>{' '}
             {story !== null && <TimersLabel scenario={story} />}
           </p>
           <span className="story-offers">
             <button type="button" className="btn" onClick={leave} title="Esc">
               {say.breaking.back}
             </button>
-            <button type="button" className="btn" disabled={both === null} onClick={again}>
-              {say.breaking.again}
-            </button>
+            {halves !== null && (
+              <button type="button" className="btn" onClick={again}>
+                {say.breaking.again}
+              </button>
+            )}
             {onward ?? (
               <>
                 <button
@@ -99,9 +117,9 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
                   type="button"
                   className="btn"
                   disabled={both === null}
-                  onClick={() => void lookAround()}
+                  onClick={() => void lookAround(stepAt)}
                 >
-                  {say.breaking.lookAround}
+                  {stepAt === undefined ? say.breaking.lookAround : say.breaking.lookAtStep}
                 </button>
                 <button
                   type="button"
@@ -119,26 +137,25 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   );
 }
 
-function captionOf(state: BothState, story: ScenarioDoc | null, share: number): string {
+function captionOf(state: BothState, story: ScenarioDoc | null, fork: Fork | null): string {
   if ('error' in state) return say.breaking.failed(state.error);
   if ('share' in state) return say.breaking.working;
   if (state.both === null) return say.breaking.held(((story?.untilUs ?? 0) / 1e6).toFixed(1));
-  if (share < 1) return say.breaking.playing;
-  const { damage, broken } = state.both;
-  const { receipt } = broken;
-  if (receipt.form === 'rows') return say.breaking.keysWrong(receipt.differing, receipt.claim);
-  if (receipt.found.label === 'copiedSum' && receipt.holds === false)
+  if (fork?.ending === 'harmed') return say.breaking.failsAnyway;
+  const { damage, receipt } = state.both;
+  if (receipt?.form === 'rows') return say.breaking.keysWrong(receipt.differing, receipt.claim);
+  if (receipt?.found.label === 'copiedSum' && receipt.holds === false)
     return say.breaking.tornSum(String(receipt.found.value), String(receipt.told.value));
   return say.damage(damage.says);
 }
 
 /** Plays both runs together, from just before they diverge up to the harm. With reduced motion it jumps to the end. */
-function usePlayed(both: Both | null): { share: number; again: () => void } {
+function usePlayed(halves: Halves | null): { share: number; again: () => void } {
   const reduced = useUi((state) => state.reducedMotion);
   const [replays, setReplays] = useState(0);
   const [part, setPart] = useState(0);
   useEffect(() => {
-    if (both === null || reduced) return undefined;
+    if (halves === null || reduced) return undefined;
     const began = PAGE_HOST.now();
     const timer = setInterval(() => {
       const next = Math.min(1, (PAGE_HOST.now() - began) / PLAYS_MS);
@@ -146,7 +163,7 @@ function usePlayed(both: Both | null): { share: number; again: () => void } {
       if (next === 1) clearInterval(timer);
     }, 50);
     return () => clearInterval(timer);
-  }, [both, replays, reduced]);
+  }, [halves, replays, reduced]);
   const again = () => {
     setPart(0);
     setReplays((count) => count + 1);

@@ -1,15 +1,12 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { hasTwoNumbers, isOfProgress } from '../causes/receipt-promises.ts';
+import { hasTwoNumbers } from '../causes/receipt-promises.ts';
 import { topicOf } from '../causes/receipt.ts';
+import type { Harm } from '../../model/fork.ts';
 
 /** What a rule is there to prevent, as it happened. */
-export interface Damage {
-  readonly at: SimTime;
-  readonly check: string;
-  readonly says: ViolationStatement;
-}
+export type Damage = Harm;
 
 /** The lower, the better a violation shows what a rule is for. */
 const RANK = {
@@ -45,11 +42,6 @@ function rankOf(says: ViolationStatement): number {
   if (topic !== 'promise' || says[0] === 'target-contents.differs') return RANK.harm;
   if (SEEN.some((start) => says[0].startsWith(start))) return RANK.seen;
   return hasTwoNumbers(says) ? RANK.numbers : RANK.inner;
-}
-
-/** Somebody has read something wrong, could read it, or waits. */
-export function isNoticed({ says }: Damage): boolean {
-  return rankOf(says) <= RANK.seen || isOfProgress(says) || says[0] === 'leader-calm.still-leads';
 }
 
 /** Up to when a run must go for its receipt to show all of this damage. */

@@ -1,7 +1,5 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
-import { must } from '../../base/assert.ts';
-import { samePlain } from '../../base/same.ts';
 import type { Frame } from '../../model/frame.ts';
 import { furthestBehind } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -13,7 +11,7 @@ import { withAndWithout } from '../../scenario/rules/with-and-without.ts';
 import type { EngineCalls, TraceFilter } from '../../worker/protocol.ts';
 import type { JudgedRun } from '../narration/outcome-parts.ts';
 import type { Receipt } from '../causes/receipt-data.ts';
-import { isCounted, isOfProgress } from '../causes/receipt-promises.ts';
+import { isOfProgress } from '../causes/receipt-promises.ts';
 import { questionOf, RECEIPT_KINDS, receiptKindsFor, receiptOf } from '../causes/receipt.ts';
 import type { Question } from '../causes/receipt.ts';
 import { kindsToKeep, subjectFor } from '../subjects/for-story.ts';
@@ -22,13 +20,9 @@ import { pictureOf } from '../subjects/picture.ts';
 import type { Picture } from '../subjects/picture.ts';
 import { recordsFor } from '../subjects/subject.ts';
 import type { Subject } from '../subjects/subject.ts';
-import { causeOf, fallbackSubjects, gistOf } from './cause.ts';
+import { causeOf, type Cause } from './cause.ts';
 import { damageOf, fullAt, isSettled, violationsOf } from './damage.ts';
 import type { Damage } from './damage.ts';
-import { LOST_ROWS_KINDS, lostRowsOf } from './lost-rows.ts';
-import type { LostRows } from './lost-rows.ts';
-import { rowsOf, stepKindsFor, toldOf } from './steps.ts';
-import type { Row } from './steps.ts';
 import { lastElected, rangeOf, TIMELINE_KINDS, timelineOf } from './timeline.ts';
 import type { Sample, Stretch, Timeline } from './timeline.ts';
 
@@ -38,31 +32,40 @@ type RunEngine = Pick<EngineCalls, 'load' | 'advance' | 'seek' | 'trace'> & { cl
 export type Drawn =
   | { readonly is: 'picture'; readonly pictures: readonly Picture[] }
   | { readonly is: 'timeline'; readonly timeline: Timeline }
-  | { readonly is: 'lost-rows'; readonly rows: LostRows }
-  | { readonly is: 'line'; readonly legs: readonly Statement[] }
-  | { readonly is: 'steps' };
+  | { readonly is: 'line'; readonly legs: readonly Statement[] };
 
 export interface Half {
-  readonly receipt: Receipt;
+  readonly receipt: Receipt | null;
   readonly cause: Drawn;
   /** How the run has gone up to its receipt. */
   readonly judged: JudgedRun;
 }
 
-/** One story with a rule and without it, up to the harm. */
-export interface Both {
-  readonly damage: Damage;
+/** Pictures of one story with a rule and without it, up to the harm. */
+export interface Halves {
   readonly safe: Half;
   readonly broken: Half;
-  readonly rows: readonly Row[];
-  /** What the screen plays: from a little before the runs part. */
+  /** What the screen plays. */
   readonly played: Stretch;
-  /** The run without the rule, to look around in. */
-  readonly scenario: ScenarioDoc;
   /** What is wrong with the rule, too; null: nothing. */
   readonly alsoBroken: Damage | null;
 }
 
+/** What breaks in a run without a rule. */
+export interface Both {
+  /** The run without the rule. */
+  readonly scenario: ScenarioDoc;
+  readonly damage: Damage;
+  /** All up to the damage. */
+  readonly violations: readonly Damage[];
+  readonly receipt: Receipt | null;
+  readonly receiptAt: SimTime;
+  /** Null: no picture explains this harm, and the run with the rule was not played. */
+  readonly halves: Halves | null;
+}
+
+/** Pictures play from the first command that lies within this before the harm. */
+const LEAD_UP_US = 4_000_000;
 /** The run with the rule is seen a little longer: there the same operations may take longer. */
 const GRACE_US = 150_000;
 /** With the rule, a read may have to wait for an election. */
@@ -78,9 +81,7 @@ export function kindsToBreak(scenario: ScenarioDoc): readonly TraceKind[] {
   const log = kindsFor({ is: 'log', region: 1, line: null });
   // Logs are busy, and matter only where the story has no workload that would drown them.
   const quiet = scenario.workload.length === 0 ? log : [];
-  return [
-    ...new Set([...kindsToKeep(scenario), ...RECEIPT_KINDS, ...TIMELINE_KINDS, ...LOST_ROWS_KINDS, ...quiet]),
-  ];
+  return [...new Set([...kindsToKeep(scenario), ...RECEIPT_KINDS, ...TIMELINE_KINDS, ...quiet])];
 }
 
 /** Null: without the rule nothing broke, either. `progress` hears shares of 1. */
@@ -92,19 +93,38 @@ export async function runBoth(
 ): Promise<Result<Both | null>> {
   const scenarios = withAndWithout(rule, scenario);
   if (!scenarios.ok) return scenarios;
-  const engines = [startEngine(), startEngine()] as const;
-  const [without, with_] = engines;
+  const { safe, broken } = scenarios.value;
+  const engines: RunEngine[] = [];
+  const start = async (each: ScenarioDoc) => {
+    const engine = startEngine();
+    engines.push(engine);
+    const loaded = await engine.load(each, null, kindsToBreak(each));
+    if (!loaded.ok) throw new Error(loaded.error);
+    return engine;
+  };
   try {
-    for (const [engine, each] of [
-      [without, scenarios.value.broken],
-      [with_, scenarios.value.safe],
-    ] as const) {
-      const loaded = await engine.load(each, null, kindsToBreak(each));
-      if (!loaded.ok) return loaded;
-    }
-    const damage = await findDamage(without, scenarios.value.broken, rule.guards, progress);
+    const without = await start(broken);
+    const damage = await findDamage(without, broken, rule.guards, progress);
     if (damage === null) return ok(null);
-    return ok(await compared(with_, without, scenarios.value, rule, damage, progress));
+    const { question, ...wrong } = await receiptIn(without, broken, damage);
+    const violations = violationsOf(await recordsIn(without, damage.at, ['check.violated']));
+    const found = { scenario: broken, damage, violations, receipt: wrong.receipt, receiptAt: wrong.at };
+    const cause = causeOf(subjectFor(broken), damage, question, violations, rule.id);
+    if (cause === null) return ok({ ...found, halves: null });
+
+    const with_ = await start(safe);
+    const safeAt = Math.min(safe.untilUs, wrong.at + patienceFor(question));
+    await advanceTo(with_, safeAt, (share) => progress(0.6 + 0.4 * share));
+    const right = await answerIn(with_, safe, question, damage, safeAt);
+    const { drawn, played } = await draw(cause, [with_, without], [right.at, wrong.at], found, question);
+    const alsoBroken = damageOf(await recordsIn(with_, damage.at, ['check.violated']), rule.guards);
+    const halves = {
+      safe: { ...right, cause: drawn[0] },
+      broken: { ...wrong, cause: drawn[1] },
+      played,
+      alsoBroken,
+    };
+    return ok({ ...found, halves });
   } catch (error) {
     return fail(error instanceof Error ? error.message : String(error));
   } finally {
@@ -114,103 +134,40 @@ export async function runBoth(
 
 type Pair<T> = readonly [safe: T, broken: T];
 
-async function compared(
-  with_: RunEngine,
-  without: RunEngine,
-  { safe, broken }: Readonly<Record<'safe' | 'broken', ScenarioDoc>>,
-  rule: RuleSpec,
-  damage: Damage,
-  progress: (share: number) => void,
-): Promise<Both> {
-  const { question, ...wrong } = await receiptIn(without, broken, damage);
-  const safeAt = Math.min(safe.untilUs, wrong.at + patienceFor(question));
-  await advanceTo(with_, safeAt, (share) => progress(0.6 + 0.4 * share));
-  const right = await answerIn(with_, safe, question, damage, safeAt);
-
-  const before = violationsOf(await recordsIn(without, damage.at, ['check.violated']));
-  const told = toldOf(damage, before);
-  const stepKinds = stepKindsFor(told);
-  const rows = rowsOf(
-    told,
-    await recordsIn(with_, told.at + GRACE_US, stepKinds),
-    await recordsIn(without, told.at, stepKinds),
-  );
-  const leadUp = (to: SimTime): Stretch => {
-    const first = Math.min(to, rows[0]?.broken?.at ?? to);
-    return { from: Math.floor(Math.max(0, first - (to - first) * 0.15 - 50_000)), to };
-  };
-
-  const cause = causeOf(subjectFor(broken), damage, question, before, rule.id);
-  let played = leadUp(cause.is === 'picture' ? cause.at : damage.at);
-  let drawn: Pair<Drawn> = [{ is: 'steps' }, { is: 'steps' }];
-  if (cause.is === 'picture') {
-    // A log needs a moment to show what the new leader has made of it.
-    const late = cause.subject.is === 'log' ? GRACE_US : 0;
-    drawn = await Promise.all([
-      picturesOf(with_, cause.subject, played, cause.at + GRACE_US),
-      picturesOf(without, cause.subject, played, cause.at + late),
-    ]);
-  } else if (cause.is === 'timeline') {
-    const records = await recordsIn(without, damage.at, TIMELINE_KINDS);
-    const { region } = lastElected(records, damage.at, cause.region);
-    const asked = question.is === 'read' ? question : null;
-    const wanted = rangeOf(records, region, asked, damage.at);
-    const range = { from: wanted.from, to: Math.min(wanted.to, broken.untilUs) };
-    played = range;
-    const along = async (engine: RunEngine, end: SimTime): Promise<Drawn> => {
-      const samples = await samplesOf(engine, range);
-      const own = await recordsIn(engine, Math.max(end, range.to), TIMELINE_KINDS);
-      return { is: 'timeline', timeline: timelineOf(own, samples, region, asked, range) };
-    };
-    drawn = await Promise.all([along(with_, safeAt), along(without, damage.at)]);
-  } else if (cause.is === 'line') {
-    drawn = [lineIn(await frameAt(with_, right.at)), lineIn(await frameAt(without, wrong.at))];
-  } else if (cause.is === 'lost-rows' && question.is === 'rows') {
-    const kinds = [...receiptKindsFor(damage.says), ...LOST_ROWS_KINDS];
-    const [a, b] = lostRowsOf(question.claim, [
-      [await recordsIn(with_, right.at, kinds), right.at],
-      [await recordsIn(without, wrong.at, kinds), wrong.at],
-    ]);
-    drawn = [
-      { is: 'lost-rows', rows: must(a, 'the safe tide') },
-      { is: 'lost-rows', rows: must(b, 'the broken tide') },
-    ];
-    played = { from: 0, to: Math.max(right.at, wrong.at) };
-  } else {
-    drawn = (await firstThatDiffers([with_, without], fallbackSubjects(broken, rows), played)) ?? drawn;
-  }
-  return {
-    damage,
-    safe: { receipt: right.receipt, judged: right.judged, cause: drawn[0] },
-    broken: { receipt: wrong.receipt, judged: wrong.judged, cause: drawn[1] },
-    rows,
-    played,
-    scenario: broken,
-    alsoBroken: damageOf(await recordsIn(with_, damage.at, ['check.violated']), rule.guards),
-  };
-}
-
-/** The pictures of the first subject in which the two runs end differently. */
-async function firstThatDiffers(
+async function draw(
+  cause: Cause,
   [with_, without]: Pair<RunEngine>,
-  subjects: readonly Subject[],
-  played: Stretch,
-): Promise<Pair<Drawn> | null> {
-  const { to } = played;
-  for (const subject of subjects) {
-    const gistIn = async (engine: RunEngine) =>
-      gistOf(
-        pictureOf(
-          subject,
-          await frameAt(engine, to),
-          await recordsFor(subject, to, (filter) => engine.trace(filter)),
-        ),
-      );
-    const [safe, broken] = await Promise.all([gistIn(with_), gistIn(without)]);
-    if (safe !== null && broken !== null && !samePlain(safe, broken))
-      return Promise.all([picturesOf(with_, subject, played, to), picturesOf(without, subject, played, to)]);
+  [safeAt, brokenAt]: Pair<SimTime>,
+  { scenario, damage }: Pick<Both, 'scenario' | 'damage'>,
+  question: Question,
+): Promise<{ readonly drawn: Pair<Drawn>; readonly played: Stretch }> {
+  if (cause.is === 'line') {
+    const drawn = [lineIn(await frameAt(with_, safeAt)), lineIn(await frameAt(without, brokenAt))] as const;
+    return { drawn, played: { from: brokenAt, to: brokenAt } };
   }
-  return null;
+  if (cause.is === 'picture') {
+    const { subject, at: to } = cause;
+    const first = scenario.commands.find(({ at }) => at > to - LEAD_UP_US && at < to)?.at ?? to - STEP_US;
+    const played = { from: Math.max(0, first - GRACE_US), to };
+    // A log needs a moment to show what the new leader has made of it.
+    const late = subject.is === 'log' ? GRACE_US : 0;
+    const drawn = await Promise.all([
+      picturesOf(with_, subject, played, to + GRACE_US),
+      picturesOf(without, subject, played, to + late),
+    ]);
+    return { drawn, played };
+  }
+  const records = await recordsIn(without, damage.at, TIMELINE_KINDS);
+  const { region } = lastElected(records, damage.at, cause.region);
+  const asked = question.is === 'read' ? question : null;
+  const wanted = rangeOf(records, region, asked, damage.at);
+  const played = { from: wanted.from, to: Math.min(wanted.to, scenario.untilUs) };
+  const along = async (engine: RunEngine, end: SimTime): Promise<Drawn> => {
+    const samples = await samplesOf(engine, played);
+    const own = await recordsIn(engine, Math.max(end, played.to), TIMELINE_KINDS);
+    return { is: 'timeline', timeline: timelineOf(own, samples, region, asked, played) };
+  };
+  return { drawn: await Promise.all([along(with_, safeAt), along(without, damage.at)]), played };
 }
 
 /** What the slowest changefeed waits for, leg by leg. */
@@ -248,11 +205,9 @@ async function frameAt(engine: RunEngine, at: SimTime) {
 export async function receiptIn(engine: RunEngine, scenario: ScenarioDoc, damage: Damage) {
   const records = await recordsIn(engine, damage.at, receiptKindsFor(damage.says));
   const question = questionOf(damage.says, damage.at, records);
-  // A count of violations is at its full size when the story ends.
-  const at = question.is === 'promise' && isCounted(damage.says) ? scenario.untilUs : fullAt(damage);
   return {
     question,
-    ...(await answerIn(engine, scenario, question, damage, Math.min(at, scenario.untilUs))),
+    ...(await answerIn(engine, scenario, question, damage, Math.min(fullAt(damage), scenario.untilUs))),
   };
 }
 

@@ -7,13 +7,20 @@ import type { Both } from './run-both.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import { usePage } from '../state/context.ts';
 import { tell } from '../strings/index.ts';
+import { samePlain } from '../../base/same.ts';
+import { withAndWithout } from '../../scenario/rules/with-and-without.ts';
 
 export type BothState =
   { readonly share: number } | { readonly both: Both | null } | { readonly error: string };
 
-/** The rule's story, or a run without the rule. */
+/** Coming back from a card computes nothing again. */
+let last: { readonly key: unknown; readonly both: Both | null } | null = null;
+
+/** The rule's story, or a run without the rule. A rule that has no story takes any run. */
 export function isAbout(scenario: ScenarioDoc | null, rule: RuleSpec): boolean {
-  return scenario !== null && (scenario.id === rule.story || scenario.rules.off.includes(rule.id));
+  return (
+    scenario !== null && ([scenario.id, ''].includes(rule.story) || scenario.rules.off.includes(rule.id))
+  );
 }
 
 /** Computes the runs with and without the rule. They start from the open run, clicks included, if it is about that rule; else from the rule's story. */
@@ -31,6 +38,8 @@ export function useBoth(rule: RuleSpec | null): BothState {
         isAbout(open, rule) && screen.kind === 'break' ? withBatchEnd(await page.engine.document()) : null;
       const scenario = here ?? libraryDoc(rule.story);
       if (scenario === null || signal.aborted) return;
+      const key = [rule.id, withAndWithout(rule, scenario)];
+      if (last !== null && samePlain(last.key, key)) return setState({ both: last.both });
       const done = await runBoth(
         () => page.startSpareEngine(signal),
         rule,
@@ -39,16 +48,21 @@ export function useBoth(rule: RuleSpec | null): BothState {
           if (!signal.aborted) setState({ share });
         },
       );
+      if (done.ok) last = { key, both: done.value };
       if (!signal.aborted) setState(done.ok ? { both: done.value } : { error: tell(done.error) });
     };
     compute().catch(page.crashed);
     return () => work.abort();
   }, [page, rule]);
-  const isDone = !('share' in state);
-  useEffect(() => {
-    if (rule === null || !isDone) return undefined;
-    page.store.setState({ pairedRule: rule.id });
-    return () => page.store.setState({ pairedRule: null });
-  }, [page, rule, isDone]);
   return state;
+}
+
+/** Tells `idle()` that all of a rule's screen is computed. */
+export function useReady(rule: string, isReady: boolean): void {
+  const { store } = usePage();
+  useEffect(() => {
+    if (!isReady) return undefined;
+    store.setState({ pairedRule: rule });
+    return () => store.setState({ pairedRule: null });
+  }, [store, rule, isReady]);
 }

@@ -26,14 +26,12 @@ export type SlipLabel =
   | 'quota'
   | 'used'
   | 'now'
-  | 'copiedUpTo'
-  | 'allowed'
-  | 'counted';
+  | 'copiedUpTo';
 
 /** One side of a receipt for one value. */
 export interface Slip {
   readonly label: SlipLabel;
-  /** The key, view or check that the label speaks of. */
+  /** The key or view that the label speaks of. */
   readonly of?: string;
   readonly at: SimTime | null;
   /** Null: there is none. */

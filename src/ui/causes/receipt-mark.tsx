@@ -62,15 +62,13 @@ function SlipCard({
   waitUs?: number | undefined;
 }) {
   const words = say.receipt;
-  const counted: Readonly<Record<string, string>> = words.counted;
   const hasKey = WITH_KEY.has(label);
-  const name = label === 'counted' ? (counted[of] ?? words.timesBroken) : words.labels[label];
   return (
     <p className="receipt-slip">
       <small>
         {at !== null && `${(at / 1e6).toFixed(2)} s: `}
-        {!hasKey && label !== 'counted' && of !== '' && `${of}: `}
-        {name}
+        {!hasKey && of !== '' && `${of}: `}
+        {words.labels[label]}
       </small>{' '}
       <b>
         {hasKey && <span data-long={of.length > 4 || undefined}>{of}=</span>}

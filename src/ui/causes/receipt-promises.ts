@@ -8,7 +8,7 @@ import type { Ts } from '../../model/ts.ts';
 import { answerFor, when } from '../../model/words/violations/cases.ts';
 import type { Case } from '../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { compared, undecided } from './receipt-data.ts';
+import { undecided } from './receipt-data.ts';
 import type { Slip, SlipLabel, ValueReceipt } from './receipt-data.ts';
 
 /** A promise that one number is not below another, or with `isLimit` not above it. */
@@ -123,31 +123,22 @@ export const hasTwoNumbers = (says: ViolationStatement): boolean => orderOf(says
 export const isOfProgress = ([name]: ViolationStatement): boolean =>
   name.startsWith('resolved-ts-progress.') || name === 'store-id.outdated';
 
-/** Its receipt says how often the promise was broken. */
-export const isCounted = (says: ViolationStatement): boolean => !hasTwoNumbers(says) && !isOfProgress(says);
-
-/** Where no read, sum or row is wrong: the wait, the two numbers of the promise, or how often it was broken. */
+/** Where no read, sum or row is wrong: the wait, or the two numbers of the promise. Null if it has neither. */
 export function promiseReceipt(
   says: ViolationStatement,
   at: SimTime,
   frame: Frame,
   records: readonly TraceRecord[],
-): ValueReceipt {
+): ValueReceipt | null {
   const [check = ''] = says[0].split('.');
-  const { violations = 0, evaluations = 0 } = frame.checks.find(({ id }) => id === check) ?? {};
+  const { violations = 0 } = frame.checks.find(({ id }) => id === check) ?? {};
   if (isOfProgress(says)) return { form: 'value', ...waitOf(frame), sign: null, holds: violations === 0 };
   const isReported = records.some(
     (record) =>
       record.at === at && record.event.kind === 'check.violated' && record.event.says[0] === says[0],
   );
-  const counted = (of: string, times: number) =>
-    compared(
-      { label: 'allowed', at: null, value: 0 },
-      { label: 'counted', of, at: null, value: times + evaluations === 0 ? null : times },
-    );
-  if (says[0] === 'target-contents.differs') return counted('rows', isReported ? says[3] : violations);
   const order = orderOf(says);
-  if (order === null) return counted(check, violations);
+  if (order === null) return null;
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
   const shown = (value: number | null) => (value === null || order.isPlain ? value : formatTs(value as Ts));
   const told: Slip = { label: order.labels[0], at: null, value: shown(bound) };

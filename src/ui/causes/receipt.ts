@@ -122,7 +122,7 @@ export function questionOf(says: ViolationStatement, at: SimTime, records: Recor
 }
 
 /** What somebody was told, beside what is there. `records` reach up to the frame. */
-export function receiptOf(question: Question, frame: Frame, records: Records): Receipt {
+export function receiptOf(question: Question, frame: Frame, records: Records): Receipt | null {
   switch (question.is) {
     case 'read':
       return readReceipt(question, records);

@@ -41,8 +41,9 @@ export async function drawDamage(
     if (damage !== null && stalled === null) {
       const { question, receipt } = await receiptIn(engine, scenario, damage);
       const cause = causeOf(subject, damage, question, [damage]);
-      if (cause.is === 'picture') subject = cause.subject;
-      else if (question.is !== 'promise') return { shown: { receipt }, says: damage.says };
+      if (cause?.is === 'picture') subject = cause.subject;
+      else if (question.is !== 'promise' && receipt !== null)
+        return { shown: { receipt }, says: damage.says };
     }
     const records = await recordsFor(subject, at, (filter) => engine.trace(filter));
     const { frame } = await engine.seek(at, BUDGET_MS);

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import { isStoryId } from '../../scenario/library/catalogue.ts';
 import { BothRuns } from '../breaking/both-runs.tsx';
-import { useBoth } from '../breaking/use-both.ts';
+import { useBoth, useReady } from '../breaking/use-both.ts';
 import { ruleById } from '../state/rules.ts';
 import { say } from '../strings/index.ts';
 
@@ -12,11 +12,12 @@ export function Pair({ rule, story, isShown }: { rule: string; story: string; is
     return known !== null && isStoryId(story) ? { ...known, story } : known;
   }, [rule, story]);
   const state = useBoth(broken);
+  useReady(rule, !('share' in state));
   if (!isShown) return null;
   if ('error' in state) return <p className="m-auto">{say.breaking.failed(state.error)}</p>;
   if ('share' in state)
     return (
       <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress m-auto" />
     );
-  return state.both && <BothRuns both={state.both} share={1} />;
+  return state.both?.halves && <BothRuns halves={state.both.halves} share={1} />;
 }

@@ -127,7 +127,7 @@ function RuleRow({ rule, pieces, on, onSwitch }: RuleRowProps) {
       </span>
       <span className="ml-auto flex items-center gap-1">
         <span className="num mr-2 text-2xs text-ink-3">{rule.id}</span>
-        {ruleById(rule.id) !== null && (
+        {ruleById(rule.id) !== null && (rule.story !== '' || !on) && (
           <button type="button" className="btn min-h-[24px]" onClick={() => showBroken(store, rule.id)}>
             {words.breakIt}
           </button>

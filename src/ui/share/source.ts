@@ -19,7 +19,7 @@ const LINK_FROM_PX = 900;
 export function sourceOf({ scenario, screen, shownAt }: UiState, pane: HTMLElement, link = ''): Source {
   const rule = brokenRuleOf(screen);
   // Two runs side by side have a moment of their own, and may be of another story than the open one.
-  const showsOpenRun = scenario !== null && pane.querySelector('.breaking-sides') === null;
+  const showsOpenRun = scenario !== null && pane.querySelector('.breaking-sides, .fork') === null;
   const showsLink = link !== '' && link.length <= LINK_SHOWN_MAX && pane.clientWidth >= LINK_FROM_PX;
   const parts = [
     say.sharing.simulated,

@@ -1,6 +1,7 @@
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { BREAKABLE_RULES } from '../../scenario/rules/index.ts';
+import { isStoryId } from '../../scenario/library/catalogue.ts';
+import { BREAKABLE_RULES, GUARDED_RULES } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
+import type { UiState } from './store.ts';
 
 /** The first rule that this story is about; null: it is about none. */
 export function ruleOf(story: string): RuleSpec | null {
@@ -11,16 +12,19 @@ export function ruleOf(story: string): RuleSpec | null {
 export function ruleFor({
   scenario,
   original,
-}: {
-  readonly scenario: ScenarioDoc | null;
-  readonly original: ScenarioDoc | null;
-}): RuleSpec | null {
-  const switched = scenario?.rules.off.find((id) => original?.rules.off.includes(id) === false);
-  return ruleById(switched ?? '') ?? ruleOf(scenario?.id ?? '');
+  ruleLeft,
+}: Pick<UiState, 'scenario' | 'original' | 'ruleLeft'>): RuleSpec | null {
+  if (scenario === null) return null;
+  const { id: story, rules } = scenario;
+  const switched = rules.off.find(
+    (id) => original?.rules.off.includes(id) === false || !isStoryId(story) || ruleById(id)?.story === story,
+  );
+  return ruleById(ruleLeft ?? switched ?? '') ?? ruleOf(story);
 }
 
+/** A rule that a check guards. One without a story is broken in the open run. */
 export function ruleById(id: string): RuleSpec | null {
-  return BREAKABLE_RULES.find((rule) => rule.id === id) ?? null;
+  return GUARDED_RULES.find((rule) => rule.id === id) ?? null;
 }
 
 /** The next one of the same story, else of the next story; behind the last comes the first. */

@@ -65,6 +65,8 @@ export interface UiState extends RunState {
   readonly tradeOff: TradeOff | null;
   /** The hunt that the open run came from. */
   readonly huntLeft: HuntRequest | null;
+  /** The rule from whose cards this run was opened. */
+  readonly ruleLeft: string | null;
   /** Where playing stops, while a script plays up to a moment. */
   readonly holdAt: SimTime | null;
 
@@ -116,6 +118,7 @@ export const INITIAL: UiState = {
   pairedRule: null,
   tradeOff: null,
   huntLeft: null,
+  ruleLeft: null,
   holdAt: null,
   lesson: null,
   heatBy: 'writes',

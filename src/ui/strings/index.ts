@@ -9,6 +9,7 @@ import type { Vocabulary } from '../../model/words/statement.ts';
 import { browserStorage } from '../storage/storage.ts';
 import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
+import type { ForkWords } from './en/fork/index.ts';
 
 export type { Strings } from './en/index.ts';
 
@@ -34,6 +35,7 @@ export interface Catalogues {
   readonly rules: Readonly<Record<string, string>>;
   readonly checks: Readonly<Record<string, string>>;
   readonly keywords: Readonly<Record<string, readonly string[]>>;
+  readonly fork: ForkWords;
   story(id: string, text: string): string | undefined;
 }
 
@@ -69,6 +71,11 @@ export function tellRule({ id, words }: { readonly id: string; readonly words: s
 /** The title, the summary or a caption of the story `id`. A text that is not the library's, such as an edited one, stays as it is. */
 export function tellStory(id: string | undefined, text: string): string {
   return catalogues?.story(id ?? '', text) ?? text;
+}
+
+/** The words of "Why it broke". The caller brings the English ones, which a first visit does not load. */
+export function forkWords(inEnglish: ForkWords): ForkWords {
+  return catalogues?.fork ?? inEnglish;
 }
 
 /** What else a keyword of the stories' search is called in the language of the page. */

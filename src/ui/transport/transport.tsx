@@ -95,7 +95,7 @@ export function Offers({ state, narrative }: { state: UiState; narrative: Narrat
   return (
     <span className="story-offers">
       <Suspense fallback={null}>
-        {hasOpened && embed === null && episode?.isMine !== true && <BreakOffer />}
+        {hasOpened && <BreakOffer isWanted={embed === null && episode?.isMine !== true} />}
       </Suspense>
       {(frame?.recovery ?? null) !== null &&
         embed === null &&

@@ -1,5 +1,3 @@
-const value = (text: string | null): string => (text === null ? 'nothing' : `“${text}”`);
-
 /** "Now break it": a rule's story with the rule and without it. In captions, `[[|…]]` marks what matters. */
 export const breaking = {
   breaking: {
@@ -7,7 +5,6 @@ export const breaking = {
     screen: 'With the rule and without it',
     noRule:
       'This story is not about a single rule. For those that are, look in the gallery under Timestamps, Regions or Capture.',
-    playing: 'The same run plays twice: with the rule, and without it.',
     working: 'Both runs are being computed …',
     held: (seconds: string) =>
       `Nothing broke: with what was done here, the run holds until ${seconds} s without the rule, too.`,
@@ -17,23 +14,14 @@ export const breaking = {
     alsoBroken: 'With the rule (something else breaks here, too)',
     stuckOn: 'The checkpoint is stuck behind',
     follows: 'The checkpoint follows',
-    whatBroke: 'What was broken:',
-    wrote: (key: string, text: string | null) =>
-      text === null ? `delete ${key}` : `write ${key} = ${value(text)}`,
-    stamped: (ts: string) => `stamped ${ts}`,
-    read: (key: string) => `read ${key}`,
-    addsUp: (client: string) => `${client} adds all accounts up`,
-    carriedOut: (store: number, line: number) => `Store ${store} applies entry ${line}`,
     ofTerm: (term: number) => `term ${term}`,
     nothing: 'nothing',
-    notHere: 'does not happen here',
-    upstreamWrites: (key: string) => `${key} is written`,
-    secondGets: (key: string) => `The downstream cluster gets ${key}`,
-    saidComplete: 'The checkpoint says that the downstream cluster is complete',
-    upTo: (ts: string) => `up to ${ts}`,
     ruleOff: 'Rule off:',
     again: 'Play both again',
     lookAround: 'Look around in the broken run',
+    lookAtStep: 'Look around at the rule’s step',
+    backToWhy: 'Back to why it broke',
+    failsAnyway: 'This run fails [[|with the rule, too]].',
     next: 'Next rule',
     back: 'Back to the story',
     account: (number: string) => `Account ${number}`,
@@ -44,7 +32,6 @@ export const breaking = {
     waitsFor: (change: string) => `locked: ${change}`,
     syncpoint: (moment: string) => `syncpoint at ${moment}`,
     redo: (moment: string) => `redo up to ${moment}`,
-    unnoticed: 'Nobody has noticed yet:',
     keysWrong: (keys: number, claim: 'at-rest' | 'checkpoint' | 'point') =>
       `Without the rule, [[|${keys === 1 ? '1 key is' : `${keys} keys are`} wrong]] in the downstream cluster${
         {
@@ -55,7 +42,6 @@ export const breaking = {
       }.`,
     tornSum: (sum: string, right: string) =>
       `Without the rule, the downstream cluster shows half a transfer: [[|${sum} where there are ${right}]].`,
-    steps: 'Steps',
     put: (text: string, isAcked: boolean) => `put ${text}: ${isAcked ? 'OK' : 'no OK'}`,
     leads: (term: number) => `leads, term ${term}`,
     asks: (term: number) => `asks for votes, term ${term}`,
@@ -63,12 +49,6 @@ export const breaking = {
     votes: 'votes',
     timers: { lease: 'lease: local reads', 'vote-ban': 'gives no vote' },
     cutFrom: (stores: string) => `cut off from ${stores}`,
-    dots: 'Each key at its last write. Older is deeper.',
-    lostDots: (keys: number) => `○ ${keys} not as upstream has them`,
-    noLostDots: '● no change is missing',
-    saidUpTo: 'Said complete',
-    resumes: 'Copying resumes',
-    checkpointThen: 'Checkpoint then',
   },
   receipt: {
     right: 'Receipt: right',
@@ -102,22 +82,11 @@ export const breaking = {
       used: 'in use',
       now: 'the time is',
       copiedUpTo: 'copied up to',
-      allowed: 'allowed',
     },
-    counted: {
-      'single-writer': 'writes by a former holder',
-      'target-contents': 'times the target has wrong rows',
-      'ddl-order': 'rows on the wrong side of a DDL',
-      'ddl-complete': 'lost DDL statements',
-      rows: 'wrong rows in the target',
-      'write-availability': 'writes refused',
-      'no-loop': 'changes that came back',
-    },
-    timesBroken: 'times the guarantee was broken',
     wait: (seconds: string) => `a wait of ${seconds} s`,
     differ: (keys: number): string => (keys === 1 ? 'key differs' : 'keys differ'),
     claims: {
-      'at-rest': 'when all is copied',
+      'at-rest': 'when replication has ended',
       checkpoint: 'up to the checkpoint',
       point: 'at the recovery point',
     },

@@ -75,8 +75,13 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(['write-availability.refused'], () => 'Without the rule, [[|writes fail]] as soon as PD is gone.'),
   when(
-    ['resolved-ts-safety.late-write', 'resolved-ts-safety.sent'],
-    () => 'Without the rule, a store publishes a resolved ts, and [[|an older write follows]].',
+    ['resolved-ts-safety.late-write'],
+    () => 'Without the rule, a store publishes a resolved ts, and [[|a write that it covers follows]].',
+  ),
+  when(['resolved-ts-safety.sent'], (says) =>
+    says[6][0] === 'subscription.resolved'
+      ? 'Without the rule, a store sends a change [[|that its resolved ts has already passed]].'
+      : 'Without the rule, a store sends changes [[|for a subscription that is not open]].',
   ),
   when(
     ['resolved-ts-safety.published', 'resolved-ts-safety.initialized'],
@@ -96,7 +101,7 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['snapshot-cut.out-of-order'],
-    () => 'Without the rule, a store sends its changes [[|in the wrong order]].',
+    () => 'Without the rule, a store [[|skips a change]] and sends a later one.',
   ),
   when(['snapshot-cut.not-sent'], () => 'Without the rule, a store [[|leaves a change out]].'),
   when(
@@ -137,8 +142,12 @@ const DAMAGE: readonly Case<string>[] = [
     (says) => `Without the rule, ${says[4]} gets [[|a row that upstream never had]].`,
   ),
   when(
-    ['sink-order.older', 'sink-order.beyond-resolved'],
-    () => 'Without the rule, the downstream cluster gets changes [[|too early]] or in the wrong order.',
+    ['sink-order.beyond-resolved'],
+    () => 'Without the rule, a change is written downstream [[|before the resolved ts covers it]].',
+  ),
+  when(
+    ['sink-order.older'],
+    () => 'Without the rule, the downstream cluster gets changes [[|in the wrong order]].',
   ),
   when(
     ['owner-writes.former-owner', 'owner-writes.went-back'],
@@ -186,8 +195,12 @@ const DAMAGE: readonly Case<string>[] = [
     () => 'Without the rule, [[|half a transaction]] stays.',
   ),
   when(
-    ['election-safety.two-leaders', 'election-safety.other-leader'],
+    ['election-safety.two-leaders'],
     (says) => `Without the rule, Region ${says[1]} has [[|two leaders in one term]].`,
+  ),
+  when(
+    ['election-safety.other-leader'],
+    (says) => `Without the rule, store ${says[2]} [[|follows a leader that was not elected]] in its term.`,
   ),
   when(
     ['merge-completeness.late-write'],
@@ -195,7 +208,8 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['merge-completeness.source-gone', 'merge-completeness.source-behind'],
-    (says) => `Without the rule, a merge [[|leaves writes behind]] on store ${says[1]}.`,
+    (says) =>
+      `Without the rule, store ${says[1]} completes a merge [[|without an up-to-date source Region]].`,
   ),
   when(
     ['merge-rollback.both'],
@@ -232,7 +246,7 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['leader-calm.still-leads'],
-    (says) => `Without the rule, store ${says[2]} [[|believes that it still leads]], and its clients wait.`,
+    (says) => `Without the rule, store ${says[2]} [[|believes that it still leads]] after it was replaced.`,
   ),
 ];
 

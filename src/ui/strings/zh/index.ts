@@ -6,6 +6,7 @@ import { KEYWORDS_ZH } from './keywords.ts';
 import { RULES_ZH } from './rules.ts';
 import { STORIES_ZH } from './stories/index.ts';
 import { LESSONS_ZH } from './lessons/index.ts';
+import { forkZh } from './fork/index.ts';
 
 export { chineseLines } from './log/index.ts';
 export { engineZh } from './words/index.ts';
@@ -13,6 +14,7 @@ export { engineZh } from './words/index.ts';
 export const cataloguesZh: Catalogues = {
   rules: RULES_ZH,
   checks: CHECKS_ZH,
+  fork: forkZh,
   keywords: KEYWORDS_ZH,
   story(id, text) {
     const scenario = libraryDoc(id);

@@ -48,8 +48,13 @@ const DAMAGE: readonly Case<string>[] = [
   when(['provider-order.went-back'], (says) => `关闭规则后，store ${says[1]} 给写入分配了[[|旧时间戳]]。`),
   when(['write-availability.refused'], () => '关闭规则后，PD 一旦不可用，[[|写入就失败]]。'),
   when(
-    ['resolved-ts-safety.late-write', 'resolved-ts-safety.sent'],
-    () => '关闭规则后，store 发布 resolved ts 后，[[|又出现了更早的写入]]。',
+    ['resolved-ts-safety.late-write'],
+    () => '关闭规则后，store 发布 resolved ts 后，[[|又出现了它所覆盖的写入]]。',
+  ),
+  when(['resolved-ts-safety.sent'], (says) =>
+    says[6][0] === 'subscription.resolved'
+      ? '关闭规则后，store 发出了[[|已被 resolved ts 越过的变更]]。'
+      : '关闭规则后，store [[|向未开启的订阅]]发送变更。',
   ),
   when(
     ['resolved-ts-safety.published', 'resolved-ts-safety.initialized'],
@@ -67,7 +72,7 @@ const DAMAGE: readonly Case<string>[] = [
     ],
     (says) => `关闭规则后，[[|Region ${says[1]} 的同步停滞]]。`,
   ),
-  when(['snapshot-cut.out-of-order'], () => '关闭规则后，store 发送变更的[[|顺序错误]]。'),
+  when(['snapshot-cut.out-of-order'], () => '关闭规则后，store [[|跳过了一个变更]]，发出了更晚的。'),
   when(['snapshot-cut.not-sent'], () => '关闭规则后，store [[|漏发了一个变更]]。'),
   when(
     ['sink-memory.over-quota'],
@@ -94,10 +99,8 @@ const DAMAGE: readonly Case<string>[] = [
     (says) => `关闭规则后，${says[2]} 的 ${says[4]} 行中[[|有 ${says[3]} 行一直是错的]]。`,
   ),
   when(['target-contents.untrue'], (says) => `关闭规则后，${says[4]} 收到了[[|上游从未有过的行]]。`),
-  when(
-    ['sink-order.older', 'sink-order.beyond-resolved'],
-    () => '关闭规则后，下游集群收到的变更[[|过早]]，或顺序错误。',
-  ),
+  when(['sink-order.beyond-resolved'], () => '关闭规则后，变更[[|在 resolved ts 覆盖之前]]就被写到了下游。'),
+  when(['sink-order.older'], () => '关闭规则后，下游集群收到的变更[[|顺序错误]]。'),
   when(
     ['owner-writes.former-owner', 'owner-writes.went-back'],
     () => '关闭规则后，[[|前任 owner 覆盖了]]继任者保存的内容。',
@@ -131,8 +134,12 @@ const DAMAGE: readonly Case<string>[] = [
     () => '关闭规则后，留下了[[|半个事务]]。',
   ),
   when(
-    ['election-safety.two-leaders', 'election-safety.other-leader'],
+    ['election-safety.two-leaders'],
     (says) => `关闭规则后，Region ${says[1]} [[|在同一任期有两个 leader]]。`,
+  ),
+  when(
+    ['election-safety.other-leader'],
+    (says) => `关闭规则后，store ${says[2]} [[|跟随了本任期并未当选的 leader]]。`,
   ),
   when(
     ['merge-completeness.late-write'],
@@ -140,7 +147,7 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['merge-completeness.source-gone', 'merge-completeness.source-behind'],
-    (says) => `关闭规则后，合并在 store ${says[1]} 上[[|遗漏了写入]]。`,
+    (says) => `关闭规则后，store ${says[1]} [[|在没有最新源 Region 的情况下]]完成了合并。`,
   ),
   when(
     ['merge-rollback.both'],
@@ -164,7 +171,7 @@ const DAMAGE: readonly Case<string>[] = [
   when(['leader-calm.lonely'], (says) => `关闭规则后，孤立的 store ${says[2]} [[|反复发起选举]]。`),
   when(
     ['leader-calm.still-leads'],
-    (says) => `关闭规则后，store ${says[2]} [[|以为自己仍是 leader]]，客户端一直等待。`,
+    (says) => `关闭规则后，store ${says[2]} [[|以为自己仍是 leader]]，尽管它已被取代。`,
   ),
 ];
 

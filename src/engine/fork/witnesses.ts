@@ -1,18 +1,59 @@
-import type { EventOf, TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { CardEvent, CardKind } from '../../model/fork.ts';
+import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { answerFor, when } from '../../model/words/violations/cases.ts';
 import type { Case } from '../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 
-/** An event that a violation speaks of: the last of its kind, before the damage, that fits. */
-export interface Witness {
-  readonly kind: TraceKind;
-  readonly is: (record: TraceRecord) => boolean;
-}
+export type Shown<Event = CardEvent> = Omit<TraceRecord, 'event'> & { readonly event: Event };
 
-function seen<K extends TraceKind>(kind: K, is: (event: EventOf<K>) => boolean): Witness {
-  return { kind, is: ({ event }) => event.kind === kind && is(event as EventOf<K>) };
-}
+/** Finds events that a violation speaks of, among the records before it. */
+export type Witness<Event = CardEvent> = (past: readonly TraceRecord[]) => readonly Shown<Event>[];
+
+export const ofKind = <K extends CardKind>(past: readonly TraceRecord[], kind: K) =>
+  past.filter(({ event }) => event.kind === kind) as unknown as Shown<EventOf<K>>[];
+
+/** The last event of a kind that fits. */
+const seen =
+  <K extends CardKind>(kind: K, is: (event: EventOf<K>) => boolean): Witness<EventOf<K>> =>
+  (past) =>
+    ofKind(past, kind)
+      .filter(({ event }) => is(event))
+      .slice(-1);
+
+const first =
+  <K extends CardKind>(kind: K, is: (event: EventOf<K>) => boolean): Witness<EventOf<K>> =>
+  (past) =>
+    seen(kind, is)(past.toReversed());
+
+/** An event, and the witnesses that it leads to. */
+const leadingTo =
+  <Event extends CardEvent>(lead: Witness<Event>, more: (event: Event) => readonly Witness[]): Witness =>
+  (past) =>
+    lead(past).flatMap((record) => [record, ...more(record.event).flatMap((witness) => witness(past))]);
+
+/** The last `count` writes of a key that an earlier write hides with its larger timestamp, and that write. */
+const inverted =
+  (key: string, count = 1): Witness =>
+  (past) => {
+    const writes = ofKind(past, 'raw.proposed').filter(
+      ({ event }) => event.cluster === 'upstream' && event.key === key,
+    );
+    let [highest] = writes;
+    let pair = writes.slice(-2);
+    for (const write of writes) {
+      if (highest !== undefined && write.event.ts < highest.event.ts)
+        pair = [
+          highest,
+          ...writes.slice(writes.indexOf(highest) + 1, writes.indexOf(write) + 1).slice(-count),
+        ];
+      else highest = write;
+    }
+    return pair;
+  };
+
+const read = (key: string): Witness =>
+  seen('client.acked', (event) => event.key === key && event.op === 'get');
 
 const written = (key: string, ts: Ts): readonly Witness[] => [
   seen('raw.proposed', (event) => event.cluster === 'upstream' && event.key === key && event.ts === ts),
@@ -22,22 +63,46 @@ const written = (key: string, ts: Ts): readonly Witness[] => [
   ),
 ];
 
+const WRITES = ['raw.proposed', 'txn.commit-proposed'] as const;
+const ARRIVALS = ['sql.committed', 'queue.appended', 'storage.put'] as const;
+
 /** What the second cluster was given last for a key. */
-const copied = (key: string): readonly Witness[] => [
-  seen('raw.proposed', (event) => event.cluster === 'recovery' && event.key === key),
-  seen('txn.commit-proposed', (event) => event.cluster === 'recovery' && event.key === key),
-];
+const copied = (key: string): readonly Witness[] =>
+  WRITES.map((kind) => seen(kind, (event) => event.cluster === 'recovery' && event.key === key));
+
+/** The copy of a version, if there was one, and what replaced it. */
+const overwritten = (key: string, ts: Ts): readonly Witness[] =>
+  WRITES.map((kind) =>
+    leadingTo(
+      first(kind, (event) => event.cluster === 'recovery' && event.key === key && event.sourceTs === ts),
+      () => copied(key),
+    ),
+  );
+
+/** A resolved ts that had passed a raw write before it was proposed. */
+const promisedBefore =
+  (key: string, ts: Ts): Witness =>
+  (past) =>
+    seen(
+      'raw.proposed',
+      (event) => event.key === key && event.ts === ts,
+    )(past).flatMap((write) =>
+      seen(
+        'cdc.resolved',
+        (event) => event.ts >= ts && event.regions.includes(write.event.region),
+      )(past.filter(({ n }) => n < write.n)),
+    );
 
 const arrived = (key: string, ts: Ts): readonly Witness[] =>
-  (['sql.committed', 'queue.appended', 'storage.put'] as const).map((kind) =>
+  ARRIVALS.map((kind) =>
     seen(kind, ({ keys, tss }) => keys.some((each, i) => each === key && tss[i] === ts)),
   );
 
 const applied = (jobTs: Ts): Witness => seen('ddl.applied', (event) => event.ts === jobTs);
 
-const passed = (ts: Ts): Witness => seen('changefeed.checkpoint', (event) => event.checkpoint >= ts);
+const passed = (ts: Ts): Witness => first('changefeed.persisted', (event) => event.checkpoint >= ts);
 
-const ofView = (kind: TraceKind, stream: string, view: string): Witness =>
+const ofView = (kind: CardKind, stream: string, view: string): Witness =>
   seen(kind, (event) => 'view' in event && event.stream === stream && event.view === view);
 
 const WITNESSES: readonly Case<readonly Witness[]>[] = [
@@ -48,26 +113,38 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
       seen('tso.granted', (event) => event.pd === pd && event.to === to && event.last >= from),
     ];
   }),
-  when(['linearizability.not-swapped'], (says) => {
-    const [, key, value] = says;
-    return [
-      seen('client.invoked', (event) => event.key === key && event.value === value),
-      seen('raw.proposed', (event) => event.cluster === 'upstream' && event.key === key),
-      seen('client.unknown', (event) => event.key === key && event.op === 'cas'),
-      seen('client.acked', (event) => event.key === key && event.op === 'cas'),
-    ];
-  }),
-  when(['stream-content.differs'], (says) => [
-    ofView('stream.took', says[1], says[2]),
-    ofView('stream.committed', says[1], says[2]),
+  when(['linearizability.read', 'read-your-writes.never-written'], ([, key]) => [inverted(key), read(key)]),
+  when(['causality.earlier'], ([, key]) => [inverted(key)]),
+  when(['linearizability.swapped'], ([, key]) => [
+    inverted(key, 2),
+    seen('client.acked', (event) => event.key === key && event.op === 'cas'),
   ]),
-  when(['stream-alignment.took'], (says) => [
-    ofView('stream.arrived', says[1], says[2]),
-    ofView('stream.took', says[1], says[2]),
+  when(['read-your-writes.older'], ([, key, , , , ts]) => [
+    seen('client.acked', (event) => event.key === key && event.op !== 'get' && event.ts === ts),
+    read(key),
+  ]),
+  when(['linearizability.not-swapped'], ([, key, value]) => [
+    seen('client.invoked', (event) => event.key === key && event.value === value),
+    seen('raw.proposed', (event) => event.cluster === 'upstream' && event.key === key),
+    seen('client.acked', (event) => event.key === key && event.op === 'cas'),
+  ]),
+  when(['bank-sum.other-sum'], ([, , ts]) => [seen('txn.read', (event) => event.startTs === ts)]),
+  when(['state-machine-safety.other-command'], ([, region, store, index, , other]) =>
+    [other, store].map((each) =>
+      seen(
+        'raft.applied',
+        (event) => event.region === region && event.store === each && index - event.from in event.terms,
+      ),
+    ),
+  ),
+  when(['stream-content.differs'], (says) => [ofView('stream.committed', says[1], says[2])]),
+  when(['stream-alignment.took'], ([, stream, view, epoch, input]) => [
+    seen('stream.arrived', (event) => event.view === view && event.epoch === epoch && event.input === input),
+    ofView('stream.took', stream, view),
   ]),
   when(['stream-one-epoch.differs'], (says) => [
     ofView('stream.opening', says[1], says[2]),
-    ofView('stream.opened', says[1], says[2]),
+    ofView('stream.committed', says[1], says[2]),
   ]),
   when(['stream-epoch-order.not-next'], (says) => [
     ofView('stream.opening', says[1], says[2]),
@@ -82,7 +159,7 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     ofView('stream.truncated', says[1], says[2]),
   ]),
   when(['point-in-time.differs'], (says) => [
-    seen('owner.elected', () => true),
+    first('syncpoint.written', (event) => event.primaryTs === says[1]),
     ...copied(says[2]),
     seen('syncpoint.written', (event) => event.primaryTs === says[1]),
   ]),
@@ -119,7 +196,6 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     const [, store, ts] = says;
     return [
       seen('ts.flush-failed', (event) => event.store === store),
-      seen('ts.flushed', (event) => event.store === store),
       seen('raw.locked', (event) => event.store === store && event.ts === ts),
       seen('raw.stamped', (event) => event.store === store && event.ts === ts),
     ];
@@ -143,6 +219,7 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     const [, , store, key, ts, request] = says;
     return [
       seen('cdc.error', (event) => event.requestId === request),
+      ...written(key, ts),
       seen('cdc.resolved', (event) => event.requestIds.includes(request) && event.ts >= ts),
       seen('cdc.sent', (event) => event.store === store && event.key === key && event.ts === ts),
     ];
@@ -154,14 +231,16 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
   when(['resolved-ts-quorum.no-majority'], (says) => {
     const [, region, store, ts] = says;
     return [
-      seen('region.updated', (event) => event.region === region && event.store !== store),
+      seen(
+        'region.updated',
+        (event) => event.region === region && event.store !== store && event.reason === 'split',
+      ),
       seen('cdc.resolved', (event) => event.store === store && event.ts === ts),
     ];
   }),
   when(['resolved-ts-progress.stands-still', 'resolved-ts-progress.never-told'], (says) => [
     seen('region.destroyed', (event) => event.region === says[1] && event.store === says[2]),
     seen('cdc.resolved', (event) => event.store === says[2] && event.regions.includes(says[1])),
-    seen('raw.proposed', (event) => event.region === says[1]),
   ]),
   when(['resolved-ts-progress.dead-lock'], (says) => {
     const [, region, startTs, key] = says;
@@ -194,7 +273,8 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     const [, changefeed, checkpoint, key, ts] = says;
     return [
       ...written(key, ts),
-      ...copied(key),
+      ...overwritten(key, ts),
+      promisedBefore(key, ts),
       seen(
         'changefeed.checkpoint',
         (event) => event.changefeed === changefeed && event.checkpoint >= checkpoint,
@@ -203,49 +283,56 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
   }),
   when(['downstream-equality.differs'], (says) => {
     const [name, key, ts] = says[6];
-    return [
-      ...(name === 'difference.extra' ? [] : written(key, ts)),
-      ...copied(key),
-      seen('run.drained', () => true),
-    ];
+    if (name === 'difference.extra') return copied(key);
+    // A batch may write a key twice, with one timestamp.
+    const earlier = first('raw.proposed', (event) => event.key === key && event.ts === ts);
+    return [earlier, ...written(key, ts), ...copied(key)];
   }),
   when(['ddl-order.row-early', 'ddl-order.row-late'], (says) => {
     const [, , key, ts, , , jobTs] = says;
     return [
-      seen('ddl.pulled', (event) => event.ts === jobTs),
+      seen('ddl.done', (event) => event.ts === jobTs),
       ...written(key, ts),
       ...arrived(key, ts),
       applied(jobTs),
     ];
   }),
-  when(['ddl-once.again'], (says) => [
-    seen('owner.elected', () => true),
-    seen('ddl.sent', (event) => event.ts === says[4]),
-    applied(says[4]),
+  when(['ddl-once.again'], ([, , , , jobTs, , rowTs]) => [
+    first('ddl.applied', (event) => event.ts === jobTs),
+    ...ARRIVALS.map((kind) => seen(kind, ({ tss }) => tss.includes(rowTs))),
+    applied(jobTs),
   ]),
-  when(['ddl-once.piled-up'], (says) => [
-    seen('ddl.finished', (event) => !event.waited),
-    seen('ddl.postponed', (event) => event.ts === says[4]),
-    seen('ddl.sent', (event) => event.ts === says[4]),
-    seen('ddl.queued', (event) => event.ts === says[4]),
+  when(['ddl-once.piled-up'], ([, , , table, jobTs]) => [
+    seen('ddl.sent', (event) => event.table === table && event.ts < jobTs),
+    first('ddl.queued', (event) => event.ts === jobTs),
+    seen('ddl.sent', (event) => event.ts === jobTs),
+    seen('ddl.queued', (event) => event.ts === jobTs),
   ]),
   when(['ddl-complete.lost'], (says) => {
     const [, , checkpoint, , , jobTs] = says;
-    return [seen('ddl.sent', (event) => event.ts === jobTs), applied(jobTs), passed(checkpoint)];
-  }),
-  when(['tables-covered.checkpoint', 'tables-covered.redo'], (says) => [
-    seen('ddl.finished', (event) => event.table === says[3]),
-    seen('changefeed.state-changed', ({ reason }) => reason[0] === 'feed.renamed-in'),
-    seen('span.state-changed', (event) => event.span.startsWith(`[t${says[4]}_`)),
-    says[0] === 'tables-covered.redo' ? seen('redo.durable', () => true) : passed(says[2]),
-  ]),
-  when(['target-contents.untrue'], (says) => {
-    // Both runs send the message, and only its cells differ. No event but the check's report tells of those.
     return [
-      seen('ddl.done', () => true),
-      seen('check.violated', (event) => event.says[0] === says[0] && event.says[3] === says[3]),
+      seen('ddl.done', (event) => event.ts === jobTs),
+      seen('ddl.sent', (event) => event.ts === jobTs),
+      passed(checkpoint),
     ];
   }),
+  when(['tables-covered.checkpoint', 'tables-covered.redo'], (says) => [
+    seen('ddl.done', (event) => event.ts <= says[2]),
+    first('txn.commit-proposed', (event) => event.key.startsWith(`t${says[4]}_`) && event.ts <= says[2]),
+    says[0] === 'tables-covered.redo' ? seen('redo.durable', () => true) : passed(says[2]),
+  ]),
+  when(['target-contents.untrue'], ([, , , key]) =>
+    ARRIVALS.map((kind) =>
+      leadingTo(
+        seen(kind, ({ keys }) => keys.includes(key)),
+        ({ keys, tss }) =>
+          tss
+            .filter((_, i) => keys[i] === key)
+            .slice(-1)
+            .flatMap((ts) => written(key, ts)),
+      ),
+    ),
+  ),
   when(['sink-memory.over-quota'], (says) => [seen('cdc.sink-memory', (event) => event.store === says[1])]),
   when(['sink-order.older', 'sink-order.beyond-resolved'], (says) => {
     const [, capture, key, ts, span] = says;
@@ -254,18 +341,20 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
       seen('sink.wrote', (event) => event.capture === capture && event.key === key && event.ts === ts),
     ];
   }),
-  when(['single-writer.former-holder'], (says) => {
-    const [, , key, ts, , holder] = says;
-    return [
-      seen('span.table-state', (event) => event.capture === holder && event.state === 'Replicating'),
-      seen('raw.proposed', (event) => event.key === key && event.sourceTs === ts),
-      seen('txn.commit-proposed', (event) => event.key === key && event.sourceTs === ts),
-    ];
-  }),
+  when(['single-writer.former-holder'], ([, former, key, ts, span, holder]) => [
+    ...[former, holder].map((capture) =>
+      seen(
+        'span.table-state',
+        (event) => event.capture === capture && event.state === 'Replicating' && span.endsWith(event.span),
+      ),
+    ),
+    ...WRITES.map((kind) => seen(kind, (event) => event.key === key && event.sourceTs === ts)),
+  ]),
   when(['owner-writes.former-owner'], (says) => {
     const [, process, checkpoint, , owner] = says;
     return [
       seen('owner.elected', (event) => event.process === owner),
+      seen('changefeed.persisted', (event) => event.process === owner),
       seen('changefeed.persisted', (event) => event.process === process && event.checkpoint === checkpoint),
     ];
   }),
@@ -276,7 +365,8 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
   when(['txn-atomicity.carried-in-part'], (says) => {
     const [, , key, sourceTs, missing] = says;
     return [
-      seen('txn.commit-proposed', (event) => event.cluster === 'upstream' && event.ts === sourceTs),
+      ...written(key, sourceTs),
+      ...written(missing, sourceTs),
       seen('txn.commit-proposed', (event) => event.sourceTs === sourceTs && event.key === key),
       seen('txn.commit-proposed', (event) => event.sourceTs === sourceTs && event.key === missing),
     ];
@@ -302,7 +392,9 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     ];
   }),
   when(['snapshot-isolation.lost-update'], ([, key, startTs, ts, , otherTs]) => [
-    seen('txn.read-for-update', (event) => event.startTs === startTs && event.keys.includes(key)),
+    ...(['txn.read', 'txn.read-for-update'] as const).map((kind) =>
+      seen(kind, (event) => event.startTs === startTs && event.keys.includes(key)),
+    ),
     ...[otherTs, ts].map((each) =>
       seen('txn.commit-proposed', (event) => event.key === key && event.ts === each),
     ),
@@ -313,13 +405,14 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     seen('txn.locked', (event) => event.key === key && event.startTs === startTs),
   ]),
   when(['deadlock-ends.lasts'], ([, startTs, , holderTs]) =>
-    [holderTs, startTs].map((each) => seen('txn.waits', (event) => event.startTs === each)),
+    [holderTs, startTs].flatMap((each) =>
+      (['txn.locked', 'txn.waits'] as const).map((kind) => first(kind, (event) => event.startTs === each)),
+    ),
   ),
   when(['old-value.wrong'], ([, , key, ts, , , rightTs]) => [
     ...written(key, rightTs),
     ...written(key, ts),
-    // Both runs send the row, and only the check's report tells of its old value.
-    seen('check.violated', ({ says }) => says[0] === 'old-value.wrong' && says[3] === ts),
+    seen('cdc.sent', (event) => event.key === key && event.ts === ts),
   ]),
   when(['snapshot-isolation.wrong-version'], ([, reader, key, readTs, , , ts]) => [
     ...written(key, ts),
@@ -366,7 +459,8 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     const [, store, region, source] = says;
     return [
       seen('region.destroyed', (event) => event.region === source && event.store === store),
-      seen('region.merge-prepared', (event) => event.region === source),
+      seen('region.merge-prepared', (event) => event.region === source && event.store === store),
+      first('region.merge-prepared', (event) => event.region === source && event.index === says[4]),
       seen('region.merge-committed', (event) => event.region === region && event.store === store),
     ];
   }),
@@ -378,7 +472,10 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     ];
   }),
   when(['leader-calm.lonely'], (says) => [
-    seen('fault.began', () => true),
+    first(
+      'raft.role-changed',
+      (event) => event.region === says[1] && event.store === says[2] && event.term === says[3] - says[4],
+    ),
     seen('raft.role-changed', (event) => event.region === says[1] && event.store === says[2]),
   ]),
   when(['leader-calm.still-leads'], (says) =>

@@ -1,0 +1,72 @@
+import type { Arrow, Card, Fork } from '../../model/fork.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import { FAULTS, type Chosen } from './choose.ts';
+import { messagesFrom, messagesTo } from './messages.ts';
+import { processesOf } from './relevance.ts';
+import type { Found } from './search.ts';
+import { ofKind, type Shown } from './witnesses.ts';
+
+const TOGETHER_MAX = 3;
+const PLAIN = { isStep: false, healedAt: null, messages: [] };
+
+/** Puts the chosen events on cards, and joins those by the messages between them. */
+export function cardsOf(
+  { broken: { records, items }, step }: Found,
+  { history, instead }: Chosen,
+): Pick<Fork, 'cards' | 'arrows' | 'instead'> {
+  const actor = step?.by ?? '';
+  const placed = history
+    .filter(({ item }) => item !== step?.item)
+    .map((record) => ({ n: record.n, item: record.item, card: cardOf(record, records, actor) }));
+  if (step !== null) {
+    const events = history.filter(({ item }) => item === step.item).map(({ event }) => event);
+    const card = { ...PLAIN, at: step.at, process: actor, events, isStep: true };
+    placed.splice(placed.filter(({ n }) => n < step.n).length, 0, { ...step, card });
+  }
+
+  const sources = placed.map(({ item }) => item);
+  const arrows: Arrow[] = [];
+  const cards = placed.map(({ item, card }, to): Card => {
+    const { source: from, messages } = messagesTo(items, item, sources);
+    if (from < 0) return { ...card, messages };
+    if (messages.length > 0) arrows.push({ from, to, messages });
+    return card;
+  });
+  // A capture acts on a resolved ts only at its next tick, so no chain of causes has that message.
+  for (const [from, item] of sources.entries())
+    for (const message of messagesFrom(items, item).filter(({ kind }) => kind === 'cdc.resolved')) {
+      const to = cards.findIndex(
+        (card) =>
+          card.process === message.to &&
+          card.at >= message.at &&
+          watermarkOf(card) === (watermarkOf(cards[from]) ?? -1),
+      );
+      if (to > from && !arrows.some((arrow) => arrow.to === to))
+        arrows.push({ from, to, messages: [message] });
+    }
+  return { cards, arrows, instead: instead.map((record) => cardOf(record, [], actor)) };
+}
+
+function watermarkOf(card: Card | undefined): number | null {
+  const event = card?.events[0];
+  if (event?.kind === 'changefeed.checkpoint') return event.checkpoint;
+  return event?.kind === 'cdc.resolved' || event?.kind === 'puller.resolved' ? event.ts : null;
+}
+
+function cardOf(record: Shown, records: readonly TraceRecord[], actor: string): Card {
+  const { at, event } = record;
+  const ends = processesOf(record);
+  const card = { ...PLAIN, at, process: ends.includes(actor) ? actor : (ends[0] ?? ''), events: [event] };
+  if (!FAULTS.includes(event.kind)) return card;
+  const healOf = ({ n, event: fault }: Shown) =>
+    records.find(
+      (each) =>
+        each.n > n && each.event.kind === 'fault.healed' && 'id' in fault && each.event.id === fault.id,
+    )?.at ?? null;
+  const healedAt = healOf(record);
+  const others = ofKind(records, event.kind).filter(
+    (each) => each !== record && each.at === at && healOf(each) === healedAt,
+  );
+  const together = [record, ...others].slice(0, TOGETHER_MAX).sort((a, b) => a.n - b.n);
+  return { ...card, healedAt, events: together.map((each) => each.event) };
+}

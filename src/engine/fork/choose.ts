@@ -1,0 +1,73 @@
+import type { CardKind, Harm } from '../../model/fork.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { Concerns } from './concerns.ts';
+import { isTurningPoint, OF_STEP, relevanceTo } from './relevance.ts';
+import type { Found } from './search.ts';
+import { ofKind, witnessesOf, type Shown } from './witnesses.ts';
+
+/** The rule's step is one of them. */
+export const CARDS_MAX = 6;
+
+export const FAULTS: readonly CardKind[] = ['fault.began', 'process.crashed', 'process.paused'];
+
+export interface Chosen {
+  /** In the order of the run. Those of the rule's step share its card. */
+  readonly history: readonly Shown[];
+  readonly instead: readonly Shown[];
+}
+
+/** The events that explain a violation: first those that it speaks of, then those that concern the rule, then a fault. */
+export function choose({ broken, step, saved }: Found, origin: Harm, concerns: Concerns): Chosen {
+  const end = broken.records.findIndex(
+    ({ at, event }) => at === origin.at && event.kind === 'check.violated' && event.check === origin.check,
+  );
+  const past = broken.records.slice(0, end);
+  const evidence = witnessesOf(origin.says).flatMap((witness) => witness(past));
+  const relevance = relevanceTo(evidence, step?.by ?? '');
+  const isOfStep = ({ item }: TraceRecord) => item === step?.item;
+  const isAfter = (record: TraceRecord) => record.n >= (step?.n ?? Infinity) && !isOfStep(record);
+  const before = past.filter((record) => !isAfter(record)).reverse();
+  const after = past.filter(isAfter);
+
+  const chosen = new Set<Shown>();
+  const add = (record: Shown | undefined) => {
+    const cards = [...chosen].filter((each) => !isOfStep(each)).length + Number(step !== null);
+    if (record !== undefined && (isOfStep(record) || cards < CARDS_MAX)) chosen.add(record);
+  };
+  /** The most relevant. Among equals the nearest wins, which `records` has first. */
+  const best = (records: readonly TraceRecord[], kinds: readonly CardKind[]) => {
+    const score = (record: Shown) => relevance(record) + (isOfStep(record) ? OF_STEP : 0);
+    return records
+      .filter((record): record is Shown => (kinds as readonly string[]).includes(record.event.kind))
+      .filter((record) => !chosen.has(record) && isTurningPoint(record))
+      .reduce<Shown | undefined>((a, b) => (a === undefined || score(b) > score(a) ? b : a), undefined);
+  };
+
+  evidence.forEach(add);
+  for (const kind of concerns.before ?? []) add(best(before, [kind]));
+  for (const kind of concerns.after ?? []) add(best(step === null ? before : after, [kind]));
+  if (![...chosen].some(({ event }) => FAULTS.includes(event.kind)))
+    add(best(before, FAULTS) ?? best(after, FAULTS));
+
+  const rest = saved.records.filter(({ n }) => n >= (step?.n ?? Infinity));
+  const own = rest.filter(({ by }) => by === step?.by);
+  const instead = [
+    concerns.instead && (best(own, [concerns.instead]) ?? best(rest, [concerns.instead])),
+    sameRead(evidence, rest),
+  ];
+  const inOrder = (records: Iterable<Shown | undefined>) =>
+    [...records].filter((record) => record !== undefined).sort((a, b) => a.n - b.n);
+  return { history: inOrder(chosen), instead: inOrder(instead) };
+}
+
+/** What the harmed read finds in the other run, if that is something else. */
+function sameRead(evidence: readonly Shown[], records: readonly TraceRecord[]): Shown | undefined {
+  const read = ofKind(evidence, 'client.acked').find(({ event }) => event.op === 'get')?.event;
+  return ofKind(records, 'client.acked').find(
+    ({ event }) =>
+      event.op === 'get' &&
+      event.request === read?.request &&
+      event.key === read.key &&
+      event.value !== read.value,
+  );
+}

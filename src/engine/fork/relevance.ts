@@ -1,0 +1,79 @@
+import type { CardEvent } from '../../model/fork.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { Shown } from './witnesses.ts';
+
+/** The fields that tie events together, by weight: a transaction or a key says more than a Region. */
+const TIES: readonly (readonly [weight: number, ...fields: string[]])[] = [
+  [16, 'startTs', 'lockTs'],
+  [8, 'key', 'keys'],
+  [8, 'ts'],
+  [4, 'request'],
+  [4, 'requestId', 'requestIds'],
+  [2, 'region', 'regions', 'source', 'newRegion'],
+  [2, 'span', 'table', 'view', 'views'],
+];
+
+/** An event of the rule's step gives way only to one of the harmed key, timestamp or transaction. */
+export const OF_STEP = 7;
+
+/** Of these, the newest matters, whoever it happened to. */
+const HANDOVERS: readonly string[] = [
+  'raft.role-changed',
+  'pd.elected',
+  'owner.elected',
+  'region.merge-committed',
+];
+
+function valuesOf(event: CardEvent, fields: readonly string[]): unknown[] {
+  return fields.flatMap((field) => (event as Record<string, unknown>)[field] ?? []);
+}
+
+/** The processes that an event happens to. The first is its lane. */
+export function processesOf({ by, event }: Shown): readonly ProcessId[] {
+  if (event.kind !== 'fault.began') return [by === '' && 'process' in event ? event.process : by];
+  const [name, first, second] = event.says;
+  if (name === 'fault.zone-cut-off') return [];
+  return (name.startsWith('fault.link-') ? [first, String(second)] : [first]).filter(
+    (end) => !end.startsWith('az:'),
+  );
+}
+
+/** Scores how much an event has to do with the key, transaction and Region that were harmed, and with the process that consulted the rule. */
+export function relevanceTo(evidence: readonly Shown[], actor: ProcessId): (record: Shown) => number {
+  const harmed = TIES.map(([weight, ...fields]) => {
+    // An event about many keys or Regions does not say which was harmed.
+    const named = evidence
+      .flatMap(({ event }) => fields.map((field) => valuesOf(event, [field])))
+      .filter(({ length }) => length === 1);
+    return { weight, fields, values: new Set(named.flat()) };
+  });
+  const stores = evidence.map(({ by }) => by).filter((by) => by.startsWith('store-'));
+  return (record) => {
+    if (record.event.kind === 'fault.began')
+      return Number(processesOf(record).some((end) => end === actor || stores.includes(end)));
+    const isActors = !HANDOVERS.includes(record.event.kind) && processesOf(record).includes(actor);
+    return harmed
+      .filter(({ fields, values }) => valuesOf(record.event, fields).some((value) => values.has(value)))
+      .reduce((sum, { weight }) => sum + weight, Number(isActors));
+  };
+}
+
+/** Most events of these kinds are routine. */
+export function isTurningPoint({ at, by, event }: Shown): boolean {
+  switch (event.kind) {
+    case 'raft.role-changed':
+      return event.role === 'leader' && !by.startsWith('r-');
+    case 'process.started':
+      return at > 0;
+    case 'process.crashed':
+      return !event.process.startsWith('consumer-');
+    case 'region.updated':
+      return event.reason === 'split';
+    case 'span.table-state':
+      return event.state === 'Replicating';
+    case 'quorum.answered':
+      return event.what === 'vote' && event.asker !== event.store;
+    default:
+      return true;
+  }
+}

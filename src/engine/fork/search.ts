@@ -1,0 +1,86 @@
+import { must } from '../../base/assert.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { Recording, type Consultation } from './recording.ts';
+import { Trial } from './trial.ts';
+
+/** Work that is done in portions. Between two it yields a rough share of the whole. */
+export type Work<Result> = Generator<number, Result, void>;
+
+export interface Found {
+  /** The run without the rule, up to the harm. */
+  readonly broken: Recording;
+  /** Null: no step was confirmed. */
+  readonly step: Consultation | null;
+  /** The run with the rule from that step on, or else from its start. */
+  readonly saved: Recording;
+  /** The checks that this run violates. It is played to its end, unless it has the harm too. */
+  readonly violated: readonly string[];
+}
+
+const PORTION_ITEMS = 256;
+/** With the rule back too late, the same harm may come a little later. */
+const GRACE_US = 1_000_000;
+const KEYFRAMES = 12;
+
+/**
+ * Finds the rule's step: a consultation of the rule from which on it prevents the harm, while from the next one on it does not.
+ * The harm is any violation of `checks`; the first is at `harmAt`.
+ */
+export function* findStep(
+  scenario: ScenarioDoc,
+  rule: string,
+  checks: readonly string[],
+  harmAt: SimTime,
+): Work<Found> {
+  const first = Trial.of(scenario, rule, false);
+  const broken = new Recording(first, harmAt);
+  const keyframes: Trial[] = [];
+  for (let part = 1; part <= KEYFRAMES; part++) {
+    // No trial starts from a keyframe that no consultation follows.
+    if ((keyframes.at(-1)?.steps ?? 0) > (broken.consultations.at(-1)?.step ?? -1)) keyframes.pop();
+    keyframes.push(first.fork(Infinity));
+    while (!first.advance(Math.floor((harmAt * part) / KEYFRAMES), PORTION_ITEMS))
+      yield (0.4 * part) / KEYFRAMES;
+  }
+
+  let left = 0.6;
+  function* isSaved(trial: Trial, until: SimTime): Work<boolean> {
+    const isHarmed = () => trial.violated.some((check) => checks.includes(check));
+    left *= 0.85;
+    while (!isHarmed() && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
+    return !isHarmed();
+  }
+  const forkAt = ({ step }: Consultation) =>
+    must(
+      keyframes.findLast(({ steps }) => steps <= step),
+      'keyframe',
+    ).fork(step);
+
+  let candidates = broken.consultations;
+  // Short trials nearly always find the step. If it only put the harm off, whole runs try the earlier ones.
+  for (const until of [harmAt + GRACE_US, Infinity]) {
+    const index = yield* lastThat(candidates, (each) => isSaved(forkAt(each), until));
+    const step = candidates[index];
+    if (step === undefined) break;
+    const trial = forkAt(step);
+    const saved = new Recording(trial, harmAt + GRACE_US);
+    if (yield* isSaved(trial, Infinity)) return { broken, step, saved, violated: trial.violated };
+    candidates = candidates.slice(0, index);
+  }
+  const always = Trial.of(scenario, rule, true);
+  const saved = new Recording(always, 0);
+  yield* isSaved(always, Infinity);
+  return { broken, step: null, saved, violated: always.violated };
+}
+
+/** The index of an element that passes while the next does not, or −1. It gallops back from the end, near which the step mostly is. */
+function* lastThat<T>(all: readonly T[], passes: (each: T) => Work<boolean>): Work<number> {
+  let [passing, failing] = [-1, all.length];
+  for (let stride = 1; failing - passing > 1; stride *= 4) {
+    const index = passing < 0 ? Math.max(0, failing - stride) : (passing + failing) >> 1;
+    if (yield* passes(all[index] as T)) passing = index;
+    else failing = index;
+  }
+  return passing;
+}

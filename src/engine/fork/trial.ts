@@ -1,0 +1,84 @@
+import { assert } from '../../base/assert.ts';
+import type { RuleSwitch, RunRules } from '../../model/config.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { judgesOf } from '../analysis/analysis.ts';
+import { UNJUDGED } from '../analysis/findings.ts';
+import { violationEvent, type Judges } from '../analysis/judges.ts';
+import type { Run } from '../run/run.ts';
+import { startRun } from '../run/start.ts';
+
+/** A run shares its switch with its copies, so each sets it whenever it advances. */
+class Switch implements RuleSwitch {
+  wasConsulted = false;
+
+  constructor(
+    readonly rule: string,
+    public isOn: boolean,
+  ) {}
+
+  consult(): boolean {
+    this.wasConsulted = true;
+    return this.isOn;
+  }
+}
+
+/** A checked run in which one rule holds only from a given step on. A step is a queue item, a command or a sample. */
+export class Trial {
+  /** Called after each step, with its number. */
+  onStep: ((step: number, wasConsulted: boolean) => void) | null = null;
+
+  private constructor(
+    readonly run: Run,
+    private readonly judges: Judges,
+    private readonly live: Switch,
+    private readonly onFrom: number,
+    public steps: number,
+  ) {
+    run.witness = {
+      observe: (record, complete) => {
+        judges.observe(record);
+        if (complete !== null) judges.onComplete(complete, record);
+        return judges.takeNews().map(violationEvent);
+      },
+      sample: () => undefined,
+      standing: () => UNJUDGED,
+    };
+    run.onStep = () => {
+      this.onStep?.(this.steps, live.wasConsulted);
+      this.steps++;
+      this.setSwitch();
+    };
+  }
+
+  /** A run at time 0, in which the rule holds always or never. */
+  static of(scenario: ScenarioDoc, rule: string, isOn: boolean): Trial {
+    const live = new Switch(rule, isOn);
+    const rules: RunRules = { ...scenario.rules, switch: live };
+    const started = startRun({ ...scenario, rules, stopOnViolation: false }, false);
+    assert(started.ok, 'a run that has failed can be built');
+    return new Trial(started.value, judgesOf(scenario), live, isOn ? 0 : Infinity, 0);
+  }
+
+  /** A copy in which the rule holds from that step on. */
+  fork(onFrom: number): Trial {
+    this.setSwitch();
+    return new Trial(this.run.clone(), this.judges.clone(), this.live, onFrom, this.steps);
+  }
+
+  /** The ids of the checks that are violated so far. */
+  get violated(): readonly string[] {
+    return [...new Set(this.judges.violations.map(({ check }) => check))];
+  }
+
+  /** Runs at most `itemsMax` items; true once it is at `until`, or has ended. */
+  advance(until: SimTime, itemsMax: number): boolean {
+    this.setSwitch();
+    return this.run.advance(until, itemsMax) < itemsMax;
+  }
+
+  private setSwitch(): void {
+    this.live.isOn = this.steps >= this.onFrom;
+    this.live.wasConsulted = false;
+  }
+}

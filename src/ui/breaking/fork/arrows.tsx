@@ -1,0 +1,80 @@
+import { useLayoutEffect, useRef, useState } from 'react';
+import type { Arrow } from '../../../model/fork.ts';
+import { tellArrow } from './tell-fork.ts';
+
+interface Line {
+  readonly role: 'message' | 'saved' | 'harm';
+  readonly path: string;
+  readonly label?: { readonly x: number; readonly y: number; readonly text: string };
+}
+
+const INSET = 20;
+const HEADS = { right: 'm-7 -4l7 4l-7 4', down: 'm-4 -7l4 7l4 -7' };
+
+/** The messages between cards, and the way to each ending. Text sets the cards' sizes, so they are measured. */
+export function Arrows({ arrows, hasMessages }: { arrows: readonly Arrow[]; hasMessages: boolean }) {
+  const svg = useRef<SVGSVGElement>(null);
+  const [lines, setLines] = useState<readonly Line[]>([]);
+  useLayoutEffect(() => {
+    const fork = svg.current?.parentElement;
+    if (!fork) return undefined;
+    const observer = new ResizeObserver(() => setLines(linesIn(fork, hasMessages ? arrows : [])));
+    for (const each of [fork, ...fork.querySelectorAll('button')]) observer.observe(each);
+    return () => observer.disconnect();
+  }, [arrows, hasMessages]);
+  return (
+    <svg ref={svg} className="fork-arrows" aria-hidden="true">
+      {lines.map(({ role, path, label }, i) => (
+        <g key={i} data-role={role}>
+          <path d={path} />
+          {label && (
+            <text x={label.x} y={label.y}>
+              {label.text}
+            </text>
+          )}
+        </g>
+      ))}
+    </svg>
+  );
+}
+
+function linesIn(fork: HTMLElement, arrows: readonly Arrow[]): Line[] {
+  const origin = fork.getBoundingClientRect();
+  const boxes = (selector: string) =>
+    [...fork.querySelectorAll(selector)]
+      .map((element) => element.getBoundingClientRect())
+      .map(({ x, y, width, height }) => new DOMRect(x - origin.x, y - origin.y, width, height));
+  const cards = boxes('.fork-card');
+  const toEnding = (role: Line['role'], x: number | undefined, card: DOMRect | undefined): Line[] =>
+    boxes(`.fork-${role}`).flatMap(({ left, right, top }) => {
+      if (card === undefined || x === undefined) return [];
+      const end = Math.min(Math.max(x, left + INSET), right - INSET);
+      return { role, path: `M${x} ${card.bottom}V${top - 13}H${end}V${top - 2}${HEADS.down}` };
+    });
+  const [[step], last] = [boxes('.fork-card[data-role=step]'), cards.at(-1)];
+  return [
+    ...toEnding('saved', step && step.left + INSET, step),
+    ...toEnding('harm', last && last.right - INSET, last),
+    ...arrows.flatMap((arrow) => {
+      const [from, to] = [cards[arrow.from], cards[arrow.to]];
+      if (from === undefined || to === undefined) return [];
+      return messageLine(from, to, cards.slice(arrow.from + 1, arrow.to), tellArrow(arrow));
+    }),
+  ];
+}
+
+/** It leaves a card for the receiver's lane, and follows that lane. It is left out where that would cross a card, or leave no room for its label. */
+function messageLine(from: DOMRect, to: DOMRect, between: readonly DOMRect[], text: string): Line[] {
+  const y = to.top + to.height / 2;
+  const isOnLane = ({ top, bottom }: DOMRect) => top < y && y < bottom;
+  if (between.some(isOnLane) || (isOnLane(from) && between.length === 0)) return [];
+  const x = isOnLane(from) ? from.right : from.left + 2 * INSET;
+  const start = Math.min(Math.max(y, from.top), from.bottom);
+  return [
+    {
+      role: 'message',
+      path: `M${x} ${start}V${y}H${to.left - 2}${HEADS.right}`,
+      label: { x: x + 8, y: y - 7, text },
+    },
+  ];
+}

@@ -1,0 +1,32 @@
+import { useEffect, useState } from 'react';
+import type { Fork } from '../../../model/fork.ts';
+import { usePage } from '../../state/context.ts';
+import type { Both } from '../run-both.ts';
+
+const BUDGET_MS = 100;
+
+/** Coming back from a card repeats no search. */
+const found = new WeakMap<Both, Fork>();
+
+/** The fork of a broken run, or until then the share of the search that is done. Leaving the screen ends the search. */
+export function useFork(rule: string, both: Both | null): Fork | number {
+  const page = usePage();
+  const [state, setState] = useState<Fork | number>(0);
+  useEffect(() => {
+    if (both === null || found.has(both)) return undefined;
+    const work = new AbortController();
+    const engine = page.startSpareEngine(work.signal);
+    const { scenario, damage: harm, violations } = both;
+    const search = async () => {
+      while (!found.has(both)) {
+        const answer = await engine.findFork({ scenario, rule, harm, violations }, BUDGET_MS);
+        if (typeof answer !== 'number') found.set(both, answer);
+        setState(answer);
+      }
+      engine.close();
+    };
+    search().catch((error: unknown) => work.signal.aborted || page.crashed(error));
+    return () => work.abort();
+  }, [page, rule, both]);
+  return (both && found.get(both)) ?? state;
+}

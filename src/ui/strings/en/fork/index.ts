@@ -1,0 +1,42 @@
+import { events } from './events.ts';
+import { harms } from './harms.ts';
+import { lapses } from './lapses.ts';
+
+/** "Why it broke". These words load with their screen. */
+export const forkEn = {
+  events,
+  harms,
+  lapses,
+  title: 'Why it broke',
+  searching: 'Looking for the step at which the rule matters …',
+  leadUp: 'What leads up to it',
+  without: 'Without the rule',
+  step: 'the rule’s step',
+  open: 'Open the run at this moment',
+  network: 'Network',
+  downstream: 'downstream',
+  transaction: (number: number) => `transaction T${number}`,
+  sentence: (text: string) => `${text}.`,
+  and: '; ',
+  until: (text: string, moment: string) => `${text}, until ${moment}`,
+  delayed: (from: string, duration: string) => `the message from ${from} was delayed by ${duration}`,
+  answered: (by: string) => `the answer is from ${by}`,
+  slow: (duration: string) => `delayed by ${duration}`,
+  via: (process: string) => `via ${process}`,
+  messages: { resolved: 'resolved ts', reply: 'reply', other: 'message' },
+  later: (moment: string) => `At ${moment}:`,
+  keysDiffer: (keys: number, key: string, upstream: string, downstream: string) =>
+    `${keys === 1 ? '1 key differs:' : `${keys} keys differ. For example,`} ${key} is ${upstream} upstream and ${downstream} downstream.`,
+  sumsDiffer: (upstream: string, downstream: string) =>
+    `The accounts add up to ${downstream} downstream, not ${upstream}.`,
+  withRule: (card: number) => `With the rule, from step ${card} on`,
+  withRuleAlways: 'With the rule, from the start',
+  noStep: 'No single step was confirmed as the cause.',
+  endings: {
+    clean: 'Every check holds to the end of the run.',
+    spared: 'This harm never comes, though another check still fails.',
+    harmed: 'The run fails with the rule, too.',
+  },
+};
+
+export type ForkWords = typeof forkEn;

@@ -1,0 +1,29 @@
+import type { CardKind } from '../../model/fork.ts';
+import type { EventOf } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { Statement } from '../../model/words/index.ts';
+
+export type Arrival = EventOf<'sql.committed' | 'queue.appended' | 'storage.put'>;
+
+/** How the cards of one fork name things, so that they agree with each other. */
+export interface Names {
+  /** The process of the card. */
+  readonly who: string;
+  /** The log entry that was harmed, if any. */
+  readonly entry: number;
+  /** A Region splits or merges, so it matters which one a write goes to. */
+  readonly hasRegions: boolean;
+  ts(ts: Ts): string;
+  range(last: Ts, count: number): string;
+  value(value: string | null): string;
+  /** T1, T2 and so on, in the order of their first mention. */
+  txn(startTs: Ts): string;
+  /** The harmed key with its value, or else the first two. */
+  rows(keys: readonly string[], values: readonly (string | null)[]): string;
+  /** The harmed change among those that arrived, or else the last. */
+  change(arrival: Arrival): readonly [key: string, ts: string];
+  tell(statement: Statement): string;
+}
+
+/** A sentence for each kind of card, without its full stop. */
+export type EventWords = { readonly [Kind in CardKind]: (event: EventOf<Kind>, names: Names) => string };

@@ -1,0 +1,39 @@
+import type { ForkWords } from '../../en/fork/index.ts';
+import { events } from './events.ts';
+import { harms } from './harms.ts';
+import { lapses } from './lapses.ts';
+
+export const forkZh: ForkWords = {
+  events,
+  harms,
+  lapses,
+  title: '为什么会出错',
+  searching: '正在寻找这条规则起作用的那一步……',
+  leadUp: '起因',
+  without: '没有这条规则',
+  step: '关键一步',
+  open: '在这一时刻打开运行',
+  network: '网络',
+  downstream: '下游',
+  transaction: (number) => `事务 T${number}`,
+  sentence: (text) => `${text}。`,
+  and: '；',
+  until: (text, moment) => `${text}，直到 ${moment}`,
+  delayed: (from, duration) => `来自 ${from} 的消息延迟了 ${duration}`,
+  answered: (by) => `应答来自 ${by}`,
+  slow: (duration) => `延迟 ${duration}`,
+  via: (process) => `经由 ${process}`,
+  messages: { resolved: 'resolved ts', reply: '应答', other: '消息' },
+  later: (moment) => `在 ${moment}：`,
+  keysDiffer: (keys, key, upstream, downstream) =>
+    `${keys} 个 key 不一致${keys === 1 ? '：' : '。例如，'}${key} 在上游是 ${upstream}，在下游是 ${downstream}。`,
+  sumsDiffer: (upstream, downstream) => `下游各账户之和为 ${downstream}，而不是 ${upstream}。`,
+  withRule: (card) => `从第 ${card} 步起有这条规则`,
+  withRuleAlways: '从一开始就有这条规则',
+  noStep: '没有哪一步被证实是原因。',
+  endings: {
+    clean: '直到运行结束，所有检查都成立。',
+    spared: '这个损害不会发生，但仍有别的检查失败。',
+    harmed: '即使有这条规则，运行也会出错。',
+  },
+};
