@@ -20,9 +20,9 @@ test('a rule’s story ends with the same run without the rule, stopped at the d
   await expect(safe.getByRole('figure')).toHaveAccessibleName('Total: 200');
   await expect(broken.getByRole('group', { name: 'Receipt: wrong' })).toContainText(/200.*≠.*203/);
   await expect(safe.getByRole('group', { name: 'Receipt: right' })).toContainText(/200.*=.*200/);
-  await expect(broken.getByRole('listitem').last()).toContainText('203');
+  await expect(page.locator('.fork-harm')).toContainText('203');
 
-  await page.getByRole('button', { name: 'Look around in the broken run' }).click();
+  await page.getByRole('button', { name: 'Look around at the rule’s step' }).click();
   await expect(page.locator('[data-view=breaking]')).toHaveCount(0);
   const rules = await page.evaluate(async () => {
     await window.raftide.idle();
@@ -30,6 +30,27 @@ test('a rule’s story ends with the same run without the rule, stopped at the d
     return link.ok ? link.value : link.error;
   });
   expect(rules).toContain('#/run/');
+});
+
+test('a card opens the run at its moment, by keyboard too, and both ways back return', async ({ page }) => {
+  await open(page, '#/pd-late-save?break=R-TSO-SAVE-GUARDED');
+  const cards = page.getByRole('region', { name: 'Why it broke' }).getByRole('listitem').getByRole('button');
+  const shownMs = () => page.evaluate(async () => Math.round((await window.raftide.moment()).at / 1_000));
+  await expect(cards.nth(1)).toContainText(/3.004 s.*the rule’s step/);
+  await expect(page.locator('.fork-card [data-mark]')).toHaveText(['6503 ms', '4001 ms']);
+  await expect(page.locator('.fork-arrows text')).toHaveText('via etcd-1 · delayed by 3.50 s');
+  const { violations } = await axeOn(page).analyze();
+  expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
+
+  await cards.nth(1).press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/#\/run\//);
+  await expect.poll(shownMs).toBe(3_505);
+  await page.goBack();
+  await page.getByRole('button', { name: 'Look around at the rule’s step' }).click();
+  await expect.poll(shownMs).toBe(3_004);
+  await page.getByRole('button', { name: 'Back to why it broke' }).click();
+  await expect(cards).toHaveCount(5);
 });
 
 test('what the person did is kept in both runs, and the next rule follows', async ({ page }) => {
@@ -67,6 +88,7 @@ for (const [name, width, height] of partOf(
     await pause(page);
     await page.keyboard.press('b');
     await expect(page.locator(caption)).toContainText('disagree about entry 8', { timeout: 30_000 });
+    await expect(page.locator('.fork')).toBeVisible();
     const overflow = await page.evaluate(() => {
       const box = (element: Element) => element.getBoundingClientRect();
       const parts = [...document.querySelectorAll('.subject, .receipt, .breaking-foot .btn')];
@@ -92,19 +114,19 @@ for (const [width, height] of partOf([
     ['full-hands', 'keys are wrong'],
     ['ckpt-whole-way', 'rows that TiKV never had'],
   ] as const)
-    test(`no text leaves its half in ${story} at ${width} px @full`, async ({ page }) => {
+    test(`no text leaves its half or card in ${story} at ${width} px @full`, async ({ page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.setViewportSize({ width, height });
       await open(page, `#/${story}`);
       await pause(page);
       await page.keyboard.press('b');
       await expect(page.locator(caption)).toContainText(harm, { timeout: 60_000 });
-      await expect(page.locator('.breaking-side .receipt')).toHaveCount(2);
+      await expect(page.locator('.fork')).toBeVisible();
       await expect(page.locator('.breaking-side .subject-frame:empty')).toHaveCount(0);
       const outside = await page.evaluate(() =>
-        [...document.querySelectorAll('.breaking-side')].flatMap((side) => {
+        [...document.querySelectorAll('.breaking-side, .fork button')].flatMap((side) => {
           const half = side.getBoundingClientRect();
-          return [...side.querySelectorAll('text, b, small, th, td, li span')]
+          return [...side.querySelectorAll('text, b, small, th, td, .fork-unit')]
             .filter((text) => {
               const { left, right, width: wide } = text.getBoundingClientRect();
               return wide > 0 && (left < half.left || right > half.right);

@@ -90,7 +90,7 @@ test('views keep their names on a crowded board', async ({ page }) => {
 test('a wrong read in a visitor’s own run has a receipt, and none before it happens', async ({ page }) => {
   await openAt(page, 'forgotten-lease', '1s');
   await page.keyboard.press('b');
-  await page.getByRole('button', { name: 'Look around in the broken run' }).click();
+  await page.locator('.fork-harm').click();
   await expect(page.locator('[data-view=breaking]')).toHaveCount(0);
   const receipt = page.getByRole('group', { name: 'Receipt: wrong' });
   await expect(receipt).toContainText(/told OK a=new.*≠.*a=old/);

@@ -27,15 +27,17 @@ freshTest(
   },
 );
 
-freshTest('Now break it gives its verdict when playback reaches it', async ({ page }) => {
-  await open(page, '#/hlc-transfer?t=1s');
-  await page.evaluate(() => window.raftide.stepClock(0));
-  await page.keyboard.press('b');
-  const receipt = page.locator('[data-side=broken] .receipt');
-  await expect(receipt).toBeAttached();
-  await expect(receipt).toBeHidden();
-  await expect(page.locator('[data-caption]')).toContainText('plays twice');
-  await page.evaluate(() => window.raftide.stepClock(5_100));
-  await expect(receipt).toBeVisible();
-  await expect(page.locator('[data-caption]')).toContainText('Without the rule');
-});
+freshTest(
+  'Now break it tells the harm at once, and shows its receipt when playback reaches it',
+  async ({ page }) => {
+    await open(page, '#/hlc-transfer?t=1s');
+    await page.evaluate(() => window.raftide.stepClock(0));
+    await page.keyboard.press('b');
+    const receipt = page.locator('[data-side=broken] .receipt');
+    await expect(receipt).toBeAttached();
+    await expect(receipt).toBeHidden();
+    await expect(page.locator('[data-caption]')).toContainText('Without the rule');
+    await page.evaluate(() => window.raftide.stepClock(5_100));
+    await expect(receipt).toBeVisible();
+  },
+);

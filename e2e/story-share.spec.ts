@@ -96,6 +96,7 @@ test('a picture of the story has its sentence and steps, but no verbs @full', as
 for (const [screen, link, key, parts] of [
   ['a curve', '#/fr-vs-leader?vary', null, '.trade-off-mark, .trade-off th button'],
   ['Now break it', '#/ack-before-disk?t=1s', 'b', '.receipt, .breaking-verdict'],
+  ['Why it broke', '#/stale-leader?t=1s', 'b', '.fork-card, .fork-harm, .fork-saved'],
 ] as const)
   test(`a picture of ${screen} has its labels, and no film is offered @full`, async ({ page }) => {
     await open(page, link);

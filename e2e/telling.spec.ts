@@ -24,7 +24,7 @@ test('without a rule the page does not say that all is well', async ({ page }) =
   await openAt(page, 'half-committed', '9s');
   await expect(page.locator(caption)).toContainText('The sum has not changed.');
   await page.keyboard.press('b');
-  await page.getByRole('button', { name: 'Look around in the broken run' }).click({ timeout: 30_000 });
+  await page.getByRole('button', { name: 'Look around at the rule’s step' }).click({ timeout: 30_000 });
   await expect(page.locator('[data-view=story]')).toBeVisible();
   await seek(page, '8.5s');
   await expect(page.locator(caption)).toContainText('A guarantee is broken.');

@@ -182,7 +182,7 @@ const RAW_MATERIAL = new Map([
   // What servers say of themselves is no cause. Scripts still get it in words, and the table of views has a column for it.
   ['heldBy', ['src/app/worded.ts', 'src/cli/report-text.ts', 'src/cli/bench/']],
   ['evaluations', LISTERS],
-  // A receipt prints how often one check was violated.
+  // A receipt says whether one check was violated.
   ['violations', [...LISTERS, 'src/cli/bench/recovery.ts', 'src/ui/causes/receipt-promises.ts']],
 ]);
 

@@ -8,6 +8,7 @@ import { measureNext } from './bench-page/next.mjs';
 import { measureLink, measureStart, measureSwitch } from './bench-page/opening.mjs';
 import { measureStories } from './bench-page/playing.mjs';
 import { line } from './bench-page/table.mjs';
+import { measureWhy } from './bench-page/why.mjs';
 import { browserPath } from '../src/playwright/chromium.mjs';
 import { root } from './sources.mjs';
 
@@ -26,6 +27,7 @@ import { root } from './sources.mjs';
 const SECTIONS = {
   start: measureStart,
   next: measureNext,
+  why: measureWhy,
   link: measureLink,
   switch: measureSwitch,
   visit: measureVisit,

@@ -151,8 +151,14 @@ test.describe('other screens', () => {
   test('Now break it', async ({ page }) => {
     await open(page, '#/ack-before-disk');
     await page.keyboard.press('b');
-    await expect(page.getByText('Guarantee broken').first()).toBeVisible(SLOWLY);
+    await expect(page.locator('.fork')).toBeVisible(SLOWLY);
     await keep(page, 'break');
+  });
+
+  test('Why it broke', async ({ page }) => {
+    await open(page, '#/stale-leader?break=R-CHECK-LEADER');
+    await expect(page.locator('.fork-arrows text')).toBeVisible(SLOWLY);
+    await keep(page, 'why');
   });
 
   test('the five designs', async ({ page }) => {

@@ -120,7 +120,7 @@ export interface Card {
   readonly isStep: boolean;
   /** When its faults ended, if that was before the harm. */
   readonly healedAt: SimTime | null;
-  /** The messages that led to it, unless an arrow shows them. */
+  /** The messages that led to it, oldest first. */
   readonly messages: readonly SentMessage[];
 }
 

@@ -64,5 +64,5 @@ test('a changefeed that was removed has not caught up', () => {
   const circumstances = { tookUs: null, clientZone: null, isMine: true, design: null };
   expect(effectWords({ ...experiment, effects }, engine.frame(), circumstances)).toBe('');
   const receipt = promiseReceipt(['resolved-ts-progress.stands-still', 1, 1, 0], 4e6, engine.frame(), []);
-  expect([receipt.found.value, receipt.waitUs]).toEqual(['–', undefined]);
+  expect([receipt?.found.value, receipt?.waitUs]).toEqual(['–', undefined]);
 });

@@ -27,9 +27,16 @@ test.each<[string, object]>([
   ['#/layouts', { screen: { kind: 'layouts' }, playing: false }],
   ['#/course', { screen: { kind: 'course' }, dialog: 'stories', playing: false }],
   ['#/course/1', { screen: { kind: 'path', design: 'basics' }, ...atStop(0) }],
-  ['#/design/basics/1?question', { screen: { kind: 'path' }, lesson: { isAsking: true, move: null, index: 3 } }],
-  ['#/design/basics/2?question', { screen: { kind: 'path' }, lesson: { isAsking: false, move: null, index: 0 } }],
+  [
+    '#/design/basics/1?question',
+    { screen: { kind: 'path' }, lesson: { isAsking: true, move: null, index: 3 } },
+  ],
+  [
+    '#/design/basics/2?question',
+    { screen: { kind: 'path' }, lesson: { isAsking: false, move: null, index: 0 } },
+  ],
   ['#/no-such-story', { scenario: { id: 'a-store-dies' }, banner: expect.stringContaining('no-such-story') }],
+  ['#/explain', { lesson: { explainsScreen: true, isOpen: true, index: 0 } }],
   [LESSON, atStop(0)],
   [`${LESSON}&stop=2`, atStop(1)],
   [`${LESSON}&stop=99`, atStop(4)],

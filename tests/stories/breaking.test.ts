@@ -10,14 +10,9 @@ import { advanceTo, runBoth } from '../../src/ui/breaking/run-both.ts';
 import type { Both } from '../../src/ui/breaking/run-both.ts';
 import { damage as english } from '../../src/ui/strings/en/damage.ts';
 import { damage as chinese } from '../../src/ui/strings/zh/page/damage.ts';
-import { EngineHost } from '../../src/worker/host.ts';
 import { kindsFor } from '../../src/ui/subjects/kinds.ts';
 import { oneOfEach, partOf } from '../matrix.ts';
-
-const startEngine = () =>
-  Object.assign(new EngineHost({ frame: (frame) => frame, marks: (marks) => marks }), {
-    close: () => undefined,
-  });
+import { bothOf, startEngine } from './broken.ts';
 
 const shown = RULES.filter(({ story, guards }) => story !== '' && guards.length > 0);
 
@@ -30,17 +25,13 @@ const taught = new Set(
 /** The rules of the course, and one for each kind of damage. `engine/sweep/exhibits.test.ts` breaks every rule in every run. */
 const sampled = oneOfEach(shown, ({ id, guards }) => (taught.has(id) ? id : guards[0]));
 
-/** These rules are kept by withholding an answer, a timestamp or a checkpoint, so their runs have nothing to compare. */
-const WITHHELD = new Set([
-  'R-READ-QUORUM',
-  'R-READ-CTX-UNIQUE',
-  'R-CLEAR-ON-FAILED-FLUSH',
-  'R-RTS-HONOUR-DISCARD',
-  'R-SAFE-INTERVAL',
-]);
+/** These rules are kept by withholding an answer or a timestamp, so their runs have nothing to compare. */
+const WITHHELD = new Set(['R-READ-QUORUM', 'R-READ-CTX-UNIQUE', 'R-CLEAR-ON-FAILED-FLUSH']);
 
 /** The receipt, compared with what the check counted by itself. */
-function expectTrue({ damage: { says }, broken: { receipt, cause }, safe }: Both): void {
+function expectTrue({ damage: { says }, receipt, halves }: Both): void {
+  if (receipt === null) return expect(topicOf(says)).toBe('promise');
+  expect(receipt.holds).toBe(false);
   if (receipt.form === 'rows') {
     if (says[0] === 'downstream-equality.differs') expect(receipt.differing).toBe(says[1]);
     else if (says[0] === 'point-in-time.differs') expect(receipt.differing).toBe(says[3] + 1);
@@ -48,18 +39,13 @@ function expectTrue({ damage: { says }, broken: { receipt, cause }, safe }: Both
     else if (says[0] === 'checkpoint-soundness.lacks')
       expect(receipt.differing).toBeLessThanOrEqual(says[6] + 1);
     expect(receipt.rows).toHaveLength(Math.min(3, receipt.differing));
-    if (cause.is === 'picture') {
-      const crossing = [safe.cause, cause].map((each) => {
+    if (halves !== null) {
+      const crossing = [halves.safe.cause, halves.broken.cause].map((each) => {
         const last = each.is === 'picture' ? each.pictures.at(-1) : undefined;
         return last?.is === 'histories' ? last.crossing > 0 : null;
       });
       expect(crossing, 'rows cross the syncpoint').toEqual([false, true]);
-      return;
     }
-    const tides = [safe.cause, cause].map((each) => (each.is === 'lost-rows' ? each.rows : null));
-    const lost = tides.map((tide) => tide?.dots.filter(({ state }) => state === 'lost').length);
-    expect(lost).toEqual([0, receipt.differing]);
-    expect(tides[0]?.range).toEqual(tides[1]?.range);
     return;
   }
   const values = [receipt.told.value, receipt.found.value];
@@ -74,31 +60,22 @@ function expectTrue({ damage: { says }, broken: { receipt, cause }, safe }: Both
   else if (says[0] === 'txn-atomicity.carried-in-part') expect(values).toEqual([1000, expect.any(Number)]);
 }
 
-async function bothOf(id: string): Promise<Both> {
-  const rule = must(
-    shown.find((each) => each.id === id),
-    'the rule',
-  );
-  const both = await runBoth(startEngine, rule, must(libraryDoc(rule.story), 'the story'));
-  if (!both.ok) throw new Error(both.error);
-  return must(both.value, 'the damage');
-}
+const drawnFor = async (id: string) => must((await bothOf(id)).halves, 'the pictures').broken.cause;
 
 describe('"Now break it"', () => {
   test.each(partOf(sampled, 6).map((rule) => [rule.id, rule] as const))(
-    '%s: two receipts that differ, and operations in which both runs differ',
+    '%s: the receipt and the headline tell the harm',
     async (id, rule) => {
       const found = await bothOf(id);
-      expect([found.safe.receipt.holds, found.broken.receipt.holds]).toEqual([
-        WITHHELD.has(id) ? null : true,
-        false,
-      ]);
-      expect({ ...found.safe.receipt, holds: null }).not.toEqual({ ...found.broken.receipt, holds: null });
-      if (taught.has(id)) expect(topicOf(found.damage.says)).not.toBe('promise');
-      expect(found.rows.some(({ differs }) => differs)).toBe(true);
-      expect(found.rows.filter(({ broken }) => broken !== null).length).toBeLessThanOrEqual(4);
+      const { halves, receipt } = found;
+      if (halves !== null && receipt !== null) {
+        expect(halves.safe.receipt?.holds).toBe(WITHHELD.has(id) ? null : true);
+        expect({ ...halves.safe.receipt, holds: null }).not.toEqual({ ...receipt, holds: null });
+      }
+      if (taught.has(id))
+        expect([topicOf(found.damage.says) === 'promise', halves === null]).toEqual([false, false]);
       // Settings that belong to a fault of the real system break more than what the rule guards.
-      if (rule.given === undefined) expect(found.alsoBroken).toBeNull();
+      if (rule.given === undefined) expect(halves?.alsoBroken ?? null).toBeNull();
       expectTrue(found);
       for (const words of [english, chinese]) expect(words(found.damage.says)).toMatch(/\[\[\|[^\]]+\]\]/);
       expect(english(found.damage.says)).not.toContain('a guarantee is broken');
@@ -106,15 +83,14 @@ describe('"Now break it"', () => {
     60_000,
   );
 
-  test('shows the harm at its full size, and where the capture began too late', async () => {
-    const { broken: without } = await bothOf('R-REDISPATCH-FROM-CKPT');
-    expect(without.receipt).toMatchObject({ form: 'rows', claim: 'at-rest', differing: 28 });
-    const { resumed } = must(without.cause.is === 'lost-rows' ? without.cause.rows : null, 'the tide');
-    expect(resumed?.ts).toBeGreaterThan(resumed?.checkpoint ?? Infinity);
+  test('shows the harm at its full size', async () => {
+    const { receipt } = await bothOf('R-REDISPATCH-FROM-CKPT');
+    expect(receipt).toMatchObject({ form: 'rows', claim: 'at-rest', differing: 28 });
   }, 60_000);
 
   test('lays a forgotten lease along time: without the rule, two stores lead when the read is served', async () => {
-    const { broken: without, damage } = await bothOf('R-NO-EARLY-VOTE');
+    const { halves, damage } = await bothOf('R-NO-EARLY-VOTE');
+    const without = must(halves, 'the pictures').broken;
     const timeline = must(without.cause.is === 'timeline' ? without.cause.timeline : null, 'the timeline');
     expect(timeline.requests).toMatchObject([
       { op: 'put', value: 'new', store: 2 },
@@ -124,24 +100,8 @@ describe('"Now break it"', () => {
     expect(overlapOf(timeline)?.to).toBeGreaterThan(damage.at);
   }, 60_000);
 
-  test('a swap that is sent twice is told that it lost, where the careful client says that it does not know', async () => {
-    const { rows } = await bothOf('R-CAS-ONCE');
-    const kinds = (side: 'safe' | 'broken') =>
-      rows.flatMap((row) => (row[side]?.what.is === 'event' ? [row[side].what.event.kind] : []));
-    expect(kinds('safe')).toEqual(['client.invoked', 'client.unknown']);
-    expect(kinds('broken')).toEqual(['client.invoked', 'client.acked']);
-  });
-
-  test('a merge that is rolled back by mistake shows in the Log', async () => {
-    const { safe, broken } = await bothOf('R-ROLLBACK-MAJORITY');
-    expect([safe, broken].map(({ cause }) => JSON.stringify(cause).includes('rollback-merge'))).toEqual([
-      false,
-      true,
-    ]);
-  });
-
   test('two leaders of one term are both on the timeline', async () => {
-    const { cause } = (await bothOf('R-VOTE-AFTER-PERSIST')).broken;
+    const cause = await drawnFor('R-VOTE-AFTER-PERSIST');
     const { lanes } = must(cause.is === 'timeline' ? cause.timeline : null, 'the timeline');
     const leading = lanes.filter(({ states }) => states.some(({ is, term }) => is === 'leads' && term === 7));
     expect(leading.map(({ store }) => store)).toEqual([1, 2]);
@@ -158,9 +118,9 @@ describe('"Now break it"', () => {
       { is: 'copied-sum' },
       { is: 'rows', claim: { is: 'at-rest' }, keys: [] },
       { is: 'view', stream: 'orders', view: 'totals', epoch: 1 },
-      { is: 'promise', says: (await bothOf('R-PREVOTE')).damage.says, at: 0 },
+      { is: 'promise', says: (await bothOf('R-TSO-CLEAR')).damage.says, at: 0 },
     ];
-    expect(questions.map((each) => receiptOf(each, frame, []).holds)).toEqual(questions.map(() => null));
+    expect(questions.map((each) => receiptOf(each, frame, [])?.holds)).toEqual(questions.map(() => null));
   });
 
   test('a single run has a receipt after its disaster, and none before', async () => {
@@ -194,7 +154,7 @@ describe('"Now break it"', () => {
     );
     const both = await runBoth(startEngine, rule, { ...must(libraryDoc(rule.story), 'the story'), seed: 1 });
     expect(both).toMatchObject({
-      value: { broken: { receipt: { told: { label: 'firstSum' }, holds: false } } },
+      value: { receipt: { told: { label: 'firstSum' }, holds: false } },
     });
   });
 

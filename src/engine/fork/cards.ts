@@ -28,9 +28,8 @@ export function cardsOf(
   const arrows: Arrow[] = [];
   const cards = placed.map(({ item, card }, to): Card => {
     const { source: from, messages } = messagesTo(items, item, sources);
-    if (from < 0) return { ...card, messages };
-    if (messages.length > 0) arrows.push({ from, to, messages });
-    return card;
+    if (from >= 0 && messages.length > 0) arrows.push({ from, to, messages });
+    return { ...card, messages };
   });
   // A capture acts on a resolved ts only at its next tick, so no chain of causes has that message.
   for (const [from, item] of sources.entries())

@@ -20,12 +20,6 @@ export interface Failure {
 /** Finds by experiment why a run fails without a rule. */
 export function* findFork({ scenario, rule, harm, violations }: Failure): Work<Fork> {
   const origin = originOf(harm, violations);
-  const checks = checksOf(origin, harm);
-  const found = yield* findStep(scenario, rule, checks, origin.at);
-  const flawed = found.violated.some((check) => checks.includes(check)) ? 'harmed' : 'spared';
-  return {
-    ...cardsOf(found, choose(found, origin, CONCERNS[rule] ?? {})),
-    origin,
-    ending: found.violated.length === 0 ? 'clean' : flawed,
-  };
+  const found = yield* findStep(scenario, rule, checksOf(origin, harm), origin.at);
+  return { ...cardsOf(found, choose(found, origin, CONCERNS[rule] ?? {})), origin, ending: found.ending };
 }

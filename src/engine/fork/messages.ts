@@ -2,6 +2,8 @@ import type { SentMessage } from '../../model/fork.ts';
 import type { Handled } from './recording.ts';
 
 const HOPS_MAX = 12;
+/** A store sets a timer this short to batch its work. */
+const POLL_US = 1_000;
 /** A request and its reply. Longer chains explain nothing. */
 const MESSAGES_MAX = 2;
 
@@ -15,8 +17,9 @@ export function messagesTo(
   let item = items.get(last);
   for (let hops = 0; item !== undefined && hops < HOPS_MAX; hops++) {
     const cause = items.get(item.cause);
-    // A timer only follows its cause in time, and so does work that stood behind it in a queue.
-    if (item.isTimer || (item.lane && item.lane === cause?.lane)) break;
+    // A longer timer only follows its cause in time, and so does work that stood behind it in a queue.
+    if ((item.isTimer && item.at - (cause?.at ?? 0) > POLL_US) || (item.lane && item.lane === cause?.lane))
+      break;
     // A broken connection is caused by a message that never arrived.
     if (cause !== undefined && cause.by !== (item.message?.from ?? item.by)) break;
     if (item.message !== null) {

@@ -3,6 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { Recording, type Consultation } from './recording.ts';
 import { Trial } from './trial.ts';
+import type { Fork } from '../../model/fork.ts';
 
 /** Work that is done in portions. Between two it yields a rough share of the whole. */
 export type Work<Result> = Generator<number, Result, void>;
@@ -14,8 +15,7 @@ export interface Found {
   readonly step: Consultation | null;
   /** The run with the rule from that step on, or else from its start. */
   readonly saved: Recording;
-  /** The checks that this run violates. It is played to its end, unless it has the harm too. */
-  readonly violated: readonly string[];
+  readonly ending: Fork['ending'];
 }
 
 const PORTION_ITEMS = 256;
@@ -46,10 +46,9 @@ export function* findStep(
 
   let left = 0.6;
   function* isSaved(trial: Trial, until: SimTime): Work<boolean> {
-    const isHarmed = () => trial.violated.some((check) => checks.includes(check));
     left *= 0.85;
-    while (!isHarmed() && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
-    return !isHarmed();
+    while (!trial.violates(checks) && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
+    return !trial.violates(checks);
   }
   const forkAt = ({ step }: Consultation) =>
     must(
@@ -65,14 +64,16 @@ export function* findStep(
     if (step === undefined) break;
     const trial = forkAt(step);
     const saved = new Recording(trial, harmAt + GRACE_US);
-    if (yield* isSaved(trial, Infinity)) return { broken, step, saved, violated: trial.violated };
+    if (yield* isSaved(trial, Infinity)) return { broken, step, saved, ending: endingOf(trial) };
     candidates = candidates.slice(0, index);
   }
   const always = Trial.of(scenario, rule, true);
   const saved = new Recording(always, 0);
-  yield* isSaved(always, Infinity);
-  return { broken, step: null, saved, violated: always.violated };
+  const ending = (yield* isSaved(always, Infinity)) ? endingOf(always) : 'harmed';
+  return { broken, step: null, saved, ending };
 }
+
+const endingOf = ({ isClean }: Trial) => (isClean ? 'clean' : 'spared');
 
 /** The index of an element that passes while the next does not, or −1. It gallops back from the end, near which the step mostly is. */
 function* lastThat<T>(all: readonly T[], passes: (each: T) => Work<boolean>): Work<number> {

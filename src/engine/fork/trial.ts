@@ -28,6 +28,9 @@ export class Trial {
   /** Called after each step, with its number. */
   onStep: ((step: number, wasConsulted: boolean) => void) | null = null;
 
+  /** The number of violations before the rule came on. */
+  private earlier = 0;
+
   private constructor(
     readonly run: Run,
     private readonly judges: Judges,
@@ -66,9 +69,13 @@ export class Trial {
     return new Trial(this.run.clone(), this.judges.clone(), this.live, onFrom, this.steps);
   }
 
-  /** The ids of the checks that are violated so far. */
-  get violated(): readonly string[] {
-    return [...new Set(this.judges.violations.map(({ check }) => check))];
+  violates(checks: readonly string[]): boolean {
+    return this.judges.violations.some(({ check }) => checks.includes(check));
+  }
+
+  /** Whether every check has held since the rule came on. */
+  get isClean(): boolean {
+    return this.judges.total === this.earlier;
   }
 
   /** Runs at most `itemsMax` items; true once it is at `until`, or has ended. */
@@ -78,6 +85,7 @@ export class Trial {
   }
 
   private setSwitch(): void {
+    if (this.steps === this.onFrom) this.earlier = this.judges.total;
     this.live.isOn = this.steps >= this.onFrom;
     this.live.wasConsulted = false;
   }

@@ -79,6 +79,13 @@ const overwritten = (key: string, ts: Ts): readonly Witness[] =>
     ),
   );
 
+const orElse =
+  (wanted: readonly Witness[], others: readonly Witness[]): Witness =>
+  (past) => {
+    const found = wanted.flatMap((witness) => witness(past));
+    return found.length > 0 ? found : others.flatMap((witness) => witness(past));
+  };
+
 /** A resolved ts that had passed a raw write before it was proposed. */
 const promisedBefore =
   (key: string, ts: Ts): Witness =>
@@ -102,6 +109,12 @@ const applied = (jobTs: Ts): Witness => seen('ddl.applied', (event) => event.ts 
 
 const passed = (ts: Ts): Witness => first('changefeed.persisted', (event) => event.checkpoint >= ts);
 
+const elected = (region: number, store: number): Witness =>
+  seen(
+    'raft.role-changed',
+    (event) => event.region === region && event.store === store && event.role === 'leader',
+  );
+
 const ofView = (kind: CardKind, stream: string, view: string): Witness =>
   seen(kind, (event) => 'view' in event && event.stream === stream && event.view === view);
 
@@ -114,7 +127,7 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     ];
   }),
   when(['linearizability.read', 'read-your-writes.never-written'], ([, key]) => [inverted(key), read(key)]),
-  when(['causality.earlier'], ([, key]) => [inverted(key)]),
+  when(['causality.earlier', 'cas-chain.earlier', 'cas-chain.broken'], ([, key]) => [inverted(key)]),
   when(['linearizability.swapped'], ([, key]) => [
     inverted(key, 2),
     seen('client.acked', (event) => event.key === key && event.op === 'cas'),
@@ -173,7 +186,7 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
       seen('txn.commit-proposed', (event) => event.key === says[1] && event.ts === ts && event.sourceTs > 0),
     ),
   ),
-  when(['redo-coverage.outrun'], (says) => [
+  when(['redo-coverage.outrun', 'redo-coverage.lacks'], (says) => [
     ...written(says[2], says[3]),
     seen('redo.durable', () => true),
     ...copied(says[2]),
@@ -269,11 +282,10 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
       ),
     ];
   }),
-  when(['checkpoint-soundness.lacks'], (says) => {
+  when(['checkpoint-soundness.lacks', 'target-completeness.lacks'], (says) => {
     const [, changefeed, checkpoint, key, ts] = says;
     return [
-      ...written(key, ts),
-      ...overwritten(key, ts),
+      orElse(overwritten(key, ts), written(key, ts)),
       promisedBefore(key, ts),
       seen(
         'changefeed.checkpoint',
@@ -471,6 +483,15 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
       seen('region.merge-rolled-back', (event) => event.region === region && event.store === rolledBack),
     ];
   }),
+  when(['leader-completeness.leader-lacks'], ([, region, store]) => [elected(region, store)]),
+  when(['lease-disjoint.later-term'], ([, region, store, , other]) => [
+    elected(region, store),
+    elected(region, other),
+  ]),
+  when(['region-max-ts.clock-behind'], ([, region, store, , key, ts]) => [
+    ...written(key, ts),
+    seen('ts.led', (event) => event.region === region && event.store === store),
+  ]),
   when(['leader-calm.lonely'], (says) => [
     first(
       'raft.role-changed',

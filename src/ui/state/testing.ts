@@ -236,6 +236,8 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve(ok([]));
   }
 
+  findFork = async () => 0;
+
   heat() {
     return Promise.resolve({
       from: 0,

@@ -43,7 +43,7 @@ async function newestReceipt(engine: Pick<EngineCalls, 'trace'>, frame: Frame): 
     const records = await recordsOf(at, receiptKindsFor(event.says));
     const receipt = receiptOf(questionOf(event.says, at, records), frame, records);
     // The trace may have dropped the write by now.
-    return receipt.form === 'value' && receipt.holds === false && receipt.told.value !== null
+    return receipt?.form === 'value' && receipt.holds === false && receipt.told.value !== null
       ? receipt
       : null;
   }

@@ -13,6 +13,8 @@ export interface Names {
   readonly entry: number;
   /** A Region splits or merges, so it matters which one a write goes to. */
   readonly hasRegions: boolean;
+  /** A key that looks like a word is called a key. */
+  key(key: string): string;
   ts(ts: Ts): string;
   range(last: Ts, count: number): string;
   value(value: string | null): string;

@@ -68,8 +68,7 @@ export function ForkView({ fork, rule, both, onOpen }: ForkProps) {
                   {card.isStep ? <em>{stepLabel}</em> : <span className="fork-who">{card.lane}</span>}
                 </small>{' '}
                 <span>
-                  {card.isStep && <strong>{card.lapse} </strong>}
-                  <Marked text={card.text} pair={pair} />
+                  <Marked text={card.text} pair={pair} /> {card.isStep && <strong>{card.lapse}</strong>}
                 </span>
               </button>
             </li>
@@ -82,7 +81,7 @@ export function ForkView({ fork, rule, both, onOpen }: ForkProps) {
             <i aria-hidden="true">{fork.ending === 'harmed' ? <X /> : <Check />}</i>
             {step < 0 ? withRuleAlways : withRule(step + 1)}
           </h2>
-          <p className="fork-rule">{tellRule(rule)}</p>
+          <p className="fork-rule">{firstSentence(tellRule(rule))}</p>
           <p>
             {step < 0 && fork.ending !== 'harmed' && `${noStep} `}
             {instead.map(({ text }) => `${text} `)}
@@ -111,6 +110,9 @@ export function ForkView({ fork, rule, both, onOpen }: ForkProps) {
     </section>
   );
 }
+
+/** The rest of a rule's words is about its settings. */
+const firstSentence = (text: string): string => text.replace(/(\. |。).+/, '$1');
 
 function roleOf({ isStep, events }: ToldCard): string {
   if (isStep) return 'step';

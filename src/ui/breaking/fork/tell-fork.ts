@@ -18,7 +18,9 @@ export interface ToldCard extends Card {
 }
 
 /** It matters which store gave these: it may not be the leader. */
-const ANSWERS: readonly string[] = ['client.acked', 'txn.read'];
+const isAnswer = ({ kind }: CardEvent): boolean => kind === 'client.acked' || kind === 'txn.read';
+/** It matters which capture sent these: it may have been replaced. */
+const isCopy = (event: CardEvent): boolean => 'sourceTs' in event && event.sourceTs > 0;
 
 export const words = (): ForkWords => forkWords(forkEn);
 
@@ -30,7 +32,7 @@ export function tellFork(
   rule: string,
   { damage, receipt, receiptAt }: Pick<Both, 'damage' | 'receipt' | 'receiptAt'>,
 ) {
-  const { events, harms, lapses, network, and, until, delayed, answered } = words();
+  const { events, harms, lapses, network, and, until, delayed, answered, sentBy, it } = words();
   const names = namesIn(fork);
   const tellCard = (card: Card): ToldCard => {
     const who = card.process;
@@ -39,23 +41,24 @@ export function tellFork(
         (events[event.kind] as (event: CardEvent, names: Names) => string)(event, { ...names, who }),
       )
       .join(and);
+    const sender = card.messages.at(-1)?.from;
     const parts = [
       card.healedAt === null ? told : until(told, moment(card.healedAt)),
       ...card.messages
         .filter(isSlow)
         .map(({ from, at, sentAt }) => delayed(from, formatDuration(at - sentAt))),
-      ...(card.events.some(({ kind }) => ANSWERS.includes(kind)) ? card.messages.slice(-1) : []).map(
-        ({ from }) => answered(from),
-      ),
-    ];
+      ...(sender !== undefined && card.events.some(isAnswer) ? [answered(sender)] : []),
+      ...(sender?.startsWith('capture') && card.events.some(isCopy) ? [sentBy(sender)] : []),
+    ].filter((part) => part !== '');
+    const text = parts.map(sentence).join(' ');
+    const lane = who === '' ? network : capitalized(named(who));
     return {
       ...card,
-      lane: who === '' ? network : capitalized(named(who)),
-      lapse: card.isStep ? sentence(`${who} ${lapses[rule]}`) : '',
-      text: parts
-        .filter((part) => part !== '')
-        .map(sentence)
-        .join(' '),
+      lane,
+      lapse: card.isStep
+        ? sentence(`${text.startsWith(lane) && parts.length === 1 ? it : `${who} `}${lapses[rule]}`)
+        : '',
+      text,
     };
   };
   const tellHarm = ({ says }: Harm) => sentence(answerFor(harms(names), says) ?? tell(says));
@@ -114,6 +117,7 @@ function namesIn({ cards, origin: { says } }: Fork): Names {
     who: '',
     entry: says[0] === 'state-machine-safety.other-command' ? says[3] : 0,
     hasRegions: cards.some(({ events }) => events.some(({ kind }) => kind.startsWith('region.'))),
+    key: (key) => (/^[a-z]+$/i.test(key) ? `key ${key}` : key),
     ts: formatTs,
     range(last, count) {
       const first = (last - count + 1) as Ts;

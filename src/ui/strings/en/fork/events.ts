@@ -60,22 +60,22 @@ export const events: EventWords = {
   'region.store-not-match': ({ meantFor }, n) => `${n.who} refuses a request that is meant for ${meantFor}`,
   'client.invoked': ({ op, key, value }, n) =>
     op === 'get'
-      ? `${n.who} asks for ${key}`
-      : `${n.who} asks to ${op === 'cas' ? 'swap' : 'set'} ${key} to ${n.value(value)}`,
+      ? `${n.who} asks for ${n.key(key)}`
+      : `${n.who} asks to ${op === 'cas' ? 'swap' : 'set'} ${n.key(key)} to ${n.value(value)}`,
   'client.acked': ({ op, key, value }, n) =>
     ({
-      get: `${n.who} reads ${key} and finds ${n.value(value)}`,
-      cas: `${n.who} hears that its swap of ${key} found ${n.value(value)}`,
-      put: `${n.who} is told that its write of ${key} is done`,
-      delete: `${n.who} is told that ${key} is deleted`,
+      get: `${n.who} reads ${n.key(key)} and finds ${n.value(value)}`,
+      cas: `${n.who} hears that its swap of ${n.key(key)} found ${n.value(value)}`,
+      put: `${n.who} is told that its write of ${n.key(key)} is done`,
+      delete: `${n.who} is told that ${n.key(key)} is deleted`,
     })[op],
-  'client.unknown': ({ key }, n) => `${n.who} reports that the outcome for ${key} is unknown`,
+  'client.unknown': ({ key }, n) => `${n.who} reports that the outcome for ${n.key(key)} is unknown`,
   'raw.locked': ({ ts }, n) => `${n.who} takes the timestamp ${n.ts(ts)} for a write`,
   'raw.stamped': ({ ts }, n) => `${n.who} gives a write the timestamp ${n.ts(ts)}`,
   'raw.proposed': ({ key, value, ts, sourceTs, region }, n) =>
     sourceTs > 0
-      ? `${n.who} receives ${value === null ? `the delete of ${key}` : `${key} = ${n.value(value)}`}, from ${n.ts(sourceTs)}`
-      : `${n.who} ${value === null ? `deletes ${key}` : `writes ${key} = ${n.value(value)}`} at ${n.ts(ts)}${n.hasRegions ? `, in Region ${region}` : ''}`,
+      ? `${n.who} receives ${value === null ? `the delete of ${n.key(key)}` : `${n.key(key)} = ${n.value(value)}`}, from ${n.ts(sourceTs)}`
+      : `${n.who} ${value === null ? `deletes ${n.key(key)}` : `writes ${n.key(key)} = ${n.value(value)}`} at ${n.ts(ts)}${n.hasRegions ? `, in Region ${region}` : ''}`,
   'raw.refused': (_, n) => `${n.who} refuses a write`,
   'txn.begun': ({ startTs }, n) => `${n.txn(startTs)} begins at ${n.ts(startTs)}`,
   'txn.read': ({ startTs, keys, values }, n) =>
@@ -83,23 +83,23 @@ export const events: EventWords = {
   'txn.read-for-update': ({ startTs, keys, values }, n) =>
     `${n.txn(startTs)} reads ${n.rows(keys, values)} to update it`,
   'txn.prewrite-proposed': ({ startTs, key, primary }, n) =>
-    `${n.txn(startTs)} prewrites ${key === primary ? 'its primary key ' : ''}${key}, to lock it`,
+    `${n.txn(startTs)} prewrites ${key === primary ? 'its primary key ' : ''}${n.key(key)}, to lock it`,
   'txn.commit-proposed': ({ startTs, key, value, ts, sourceTs }, n) =>
     sourceTs > 0
-      ? `${n.who} commits at ${n.ts(ts)} a copy of ${key} from ${n.ts(sourceTs)}`
-      : `${n.txn(startTs)} commits ${value === null ? `a delete of ${key}` : `${key} = ${n.value(value)}`} at ${n.ts(ts)}`,
-  'txn.rollback-proposed': ({ startTs, key }, n) => `${n.txn(startTs)} is rolled back on ${key}`,
+      ? `${n.who} commits at ${n.ts(ts)} a copy of ${n.key(key)} from ${n.ts(sourceTs)}`
+      : `${n.txn(startTs)} commits ${value === null ? `a delete of ${n.key(key)}` : `${n.key(key)} = ${n.value(value)}`} at ${n.ts(ts)}`,
+  'txn.rollback-proposed': ({ startTs, key }, n) => `${n.txn(startTs)} is rolled back on ${n.key(key)}`,
   'txn.rollback-record-proposed': ({ startTs, key }, n) =>
-    `${n.who} records on ${key} that ${n.txn(startTs)} is rolled back`,
+    `${n.who} records on ${n.key(key)} that ${n.txn(startTs)} is rolled back`,
   'txn.locked': ({ startTs, key, kept }, n) =>
-    `${n.txn(startTs)} locks ${key}${kept === 'memory' ? ', in memory only' : ''}`,
+    `${n.txn(startTs)} locks ${n.key(key)}${kept === 'memory' ? ', in memory only' : ''}`,
   'txn.waits': ({ startTs, key, holderTs }, n) =>
-    `${n.txn(startTs)} waits for ${key}, which ${n.txn(holderTs)} holds`,
+    `${n.txn(startTs)} waits for ${n.key(key)}, which ${n.txn(holderTs)} holds`,
   'txn.deadlock': (_, n) => `${n.who} finds the deadlock, and fails one request`,
   'txn.locks-lost': ({ region }, n) => `${n.who} loses in-memory locks of Region ${region}`,
   'txn.locks-moved': (_, n) => `${n.who} passes its in-memory locks on`,
   'txn.refused': ({ error }, n) => `${n.who} answers with the error ${error}`,
-  'read.served': ({ key, readTs }, n) => `${n.who} reads ${key} as of ${n.ts(readTs)}`,
+  'read.served': ({ key, readTs }, n) => `${n.who} reads ${n.key(key)} as of ${n.ts(readTs)}`,
   'safe-ts.advanced': ({ region, ts }, n) =>
     `${n.who} takes Region ${region} to be complete up to ${n.ts(ts)}, its safe ts`,
   'safe-ts.reset': ({ region, ts, after }, n) =>
@@ -107,12 +107,12 @@ export const events: EventWords = {
   'cdc.subscribed': ({ region, capture, checkpointTs }, n) =>
     `${capture} subscribes to Region ${region}, from ${n.ts(checkpointTs)}`,
   'cdc.sent-txn': ({ key, oldValue }, n) =>
-    `${n.who} sends the capture a change of ${key}, with the old value ${n.value(oldValue)}`,
+    `${n.who} sends the capture a change of ${n.key(key)}, with the old value ${n.value(oldValue)}`,
   'txn.prewriting': ({ startTs }, n) => `${n.txn(startTs)} sends its prewrite`,
   'cdc.unsubscribed': ({ region }) => `one subscriber leaves Region ${region}`,
   'cdc.snapshot-taken': ({ region, index }) => `the snapshot has Region ${region} up to log entry ${index}`,
   'cdc.sent': ({ key, ts, oldValue }, n) =>
-    `${n.who} sends the capture ${key} of ${n.ts(ts)}${oldValue === undefined ? '' : `, with the old value ${n.value(oldValue)}`}`,
+    `${n.who} sends the capture ${n.key(key)} of ${n.ts(ts)}${oldValue === undefined ? '' : `, with the old value ${n.value(oldValue)}`}`,
   'cdc.resolved': ({ ts }, n) => `${n.who} promises no more changes up to ${n.ts(ts)}, its resolved ts`,
   'cdc.error': ({ region, error }, n) => `${n.who} ends a subscription to Region ${region} with ${error}`,
   'cdc.sink-memory': ({ used }, n) => `${n.who} holds ${used} bytes of unsent changes`,
@@ -122,8 +122,8 @@ export const events: EventWords = {
   'span.table-state': ({ span, checkpoint }, n) =>
     `${n.who} starts to replicate the keys ${span}, from ${n.ts(checkpoint)}`,
   'puller.resolved': ({ ts }, n) => `${n.who} expects no more changes up to ${n.ts(ts)}`,
-  'puller.lock-resolved': ({ key }, n) => `${n.who} clears the lock on ${key}`,
-  'sink.wrote': ({ key, ts }, n) => `${n.who} writes ${key} of ${n.ts(ts)} downstream`,
+  'puller.lock-resolved': ({ key }, n) => `${n.who} clears the lock on ${n.key(key)}`,
+  'sink.wrote': ({ key, ts }, n) => `${n.who} writes ${n.key(key)} of ${n.ts(ts)} downstream`,
   'sink.flushed': ({ ts }, n) => `${n.who} reports its changes as written up to ${n.ts(ts)}`,
   'changefeed.checkpoint': ({ changefeed, checkpoint }, n) =>
     `the checkpoint of ${changefeed} says that all is replicated up to ${n.ts(checkpoint)}`,

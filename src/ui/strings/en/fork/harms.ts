@@ -6,21 +6,21 @@ import type { Names } from '../../fork-words.ts';
 export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['linearizability.read'],
-    ([, key, , value]) => `The read of ${key} finds ${n.value(value)}, which is not its latest write`,
+    ([, key, , value]) => `The read of ${n.key(key)} finds ${n.value(value)}, which is not its latest write`,
   ),
   when(
     ['read-your-writes.older'],
     ([, key, , found, acked]) =>
-      `The read of ${key} finds ${n.value(found)}, although ${n.value(acked)} was acknowledged before it began`,
+      `The read of ${n.key(key)} finds ${n.value(found)}, although ${n.value(acked)} was acknowledged before it began`,
   ),
   when(
     ['linearizability.swapped'],
-    ([, key]) => `A swap of ${key} succeeds on a value that was already replaced`,
+    ([, key]) => `A swap of ${n.key(key)} succeeds on a value that was already replaced`,
   ),
   when(
     ['linearizability.not-swapped'],
     ([, key, wanted, found]) =>
-      `The swap of ${key} to ${n.value(wanted)} is told that it failed, because the key holds ${n.value(found)}`,
+      `The swap of ${n.key(key)} to ${n.value(wanted)} is told that it failed, because the key holds ${n.value(found)}`,
   ),
   when(
     ['provider-order.went-back'],
@@ -30,12 +30,12 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['resolved-ts-safety.late-write'],
     ([, , key, ts, , , resolved]) =>
-      `A write of ${key} at ${n.ts(ts)} takes effect after the promise that none up to ${n.ts(resolved)} would`,
+      `A write of ${n.key(key)} at ${n.ts(ts)} takes effect after the promise that none up to ${n.ts(resolved)} would`,
   ),
   when(
     ['resolved-ts-safety.sent'],
     ([, , , key, ts, , state]) =>
-      `${key} of ${n.ts(ts)} is sent ${state[0] === 'subscription.resolved' ? `after the promise that nothing up to ${n.ts(state[1])} would be` : 'for a subscription that is not open'}`,
+      `${n.key(key)} of ${n.ts(ts)} is sent ${state[0] === 'subscription.resolved' ? `after the promise that nothing up to ${n.ts(state[1])} would be` : 'for a subscription that is not open'}`,
   ),
   when(
     ['resolved-ts-quorum.no-majority'],
@@ -50,45 +50,46 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['resolved-ts-progress.dead-lock'],
     ([, region, startTs, key, , us]) =>
-      `The lock of ${n.txn(startTs)} on ${key} expired ${formatDuration(us)} ago, and still holds back the resolved ts of Region ${region}`,
+      `The lock of ${n.txn(startTs)} on ${n.key(key)} expired ${formatDuration(us)} ago, and still holds back the resolved ts of Region ${region}`,
   ),
   when(
     ['snapshot-cut.not-sent'],
     ([, , , , resolved, key, ts]) =>
-      `The resolved ts is at ${n.ts(resolved)}, but ${key} of ${n.ts(ts)} was never sent`,
+      `The resolved ts is at ${n.ts(resolved)}, but ${n.key(key)} of ${n.ts(ts)} was never sent`,
   ),
   when(
     ['snapshot-cut.out-of-order'],
     ([, , , , key, ts, skipped, skippedTs]) =>
-      `${key} of ${n.ts(ts)} is sent, but the earlier ${skipped} of ${n.ts(skippedTs)} was skipped`,
+      `${n.key(key)} of ${n.ts(ts)} is sent, but the earlier ${skipped} of ${n.ts(skippedTs)} was skipped`,
   ),
   when(
     ['checkpoint-soundness.lacks'],
     ([, , checkpoint, key, ts]) =>
-      `The checkpoint is at ${n.ts(checkpoint)}, but the downstream cluster does not show ${key} of ${n.ts(ts)}`,
+      `The checkpoint is at ${n.ts(checkpoint)}, but the downstream cluster does not show ${n.key(key)} of ${n.ts(ts)}`,
   ),
   when(
     ['downstream-equality.differs'],
-    ([, , , , , , [, key]]) => `Replication has ended, and ${key} differs between the two clusters`,
+    ([, , , , , , [, key]]) => `Replication has ended, and ${n.key(key)} differs between the two clusters`,
   ),
   when(
     ['single-writer.former-holder'],
-    ([, former, key, , , holder]) => `${former} writes ${key}, although ${holder} has taken over its range`,
+    ([, former, key, , , holder]) =>
+      `${former} writes ${n.key(key)}, although ${holder} has taken over its range`,
   ),
   when(
     ['snapshot-isolation.lost-update'],
     ([, key, startTs, , otherTs]) =>
-      `${n.txn(startTs)} overwrites ${key} without having seen the update of ${n.txn(otherTs)}`,
+      `${n.txn(startTs)} overwrites ${n.key(key)} without having seen the update of ${n.txn(otherTs)}`,
   ),
   when(
     ['snapshot-isolation.wrong-version'],
     ([, , key, readTs, found, right, ts]) =>
-      `The read of ${key} as of ${n.ts(readTs)} finds ${n.value(found)}, and misses ${n.value(right)} of ${n.ts(ts)}`,
+      `The read of ${n.key(key)} as of ${n.ts(readTs)} finds ${n.value(found)}, and misses ${n.value(right)} of ${n.ts(ts)}`,
   ),
   when(
     ['snapshot-isolation.past-changed'],
     ([, key, ts, , readTs]) =>
-      `${key} is committed at ${n.ts(ts)}, so the read as of ${n.ts(readTs)} should have seen it, and did not`,
+      `${n.key(key)} is committed at ${n.ts(ts)}, so the read as of ${n.ts(readTs)} should have seen it, and did not`,
   ),
   when(
     ['txn-atomicity.half'],
@@ -97,13 +98,14 @@ export const harms = (n: Names): readonly Case<string>[] => [
   ),
   when(
     ['txn-atomicity.carried-in-part'],
-    ([, , key, , missing]) => `The downstream cluster has a transaction’s ${key}, but not its ${missing}`,
+    ([, , key, , missing]) =>
+      `The downstream cluster has a transaction’s ${n.key(key)}, but not its ${missing}`,
   ),
   when(['bank-sum.other-sum'], ([, , , , sum, , , right]) => `The accounts add up to ${sum}, not ${right}`),
   when(
     ['old-value.wrong'],
     ([, , key, , sent, right]) =>
-      `The change of ${key} is sent with the old value ${n.value(sent)}, but it replaced ${n.value(right)}`,
+      `The change of ${n.key(key)} is sent with the old value ${n.value(sent)}, but it replaced ${n.value(right)}`,
   ),
   when(
     ['deadlock-ends.lasts'],
@@ -113,7 +115,7 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['lock-exclusive.taken'],
     ([, , key, startTs, holderTs]) =>
-      `${n.txn(startTs)} gets the lock on ${key}, which ${n.txn(holderTs)} has not released`,
+      `${n.txn(startTs)} gets the lock on ${n.key(key)}, which ${n.txn(holderTs)} has not released`,
   ),
   when(
     ['election-safety.other-leader'],

@@ -21,6 +21,8 @@ export const forkEn = {
   until: (text: string, moment: string) => `${text}, until ${moment}`,
   delayed: (from: string, duration: string) => `the message from ${from} was delayed by ${duration}`,
   answered: (by: string) => `the answer is from ${by}`,
+  sentBy: (by: string) => `${by} sent it`,
+  it: 'it ',
   slow: (duration: string) => `delayed by ${duration}`,
   via: (process: string) => `via ${process}`,
   messages: { resolved: 'resolved ts', reply: 'reply', other: 'message' },
@@ -33,7 +35,7 @@ export const forkEn = {
   withRuleAlways: 'With the rule, from the start',
   noStep: 'No single step was confirmed as the cause.',
   endings: {
-    clean: 'Every check holds to the end of the run.',
+    clean: 'From there, every check holds to the end of the run.',
     spared: 'This harm never comes, though another check still fails.',
     harmed: 'The run fails with the rule, too.',
   },

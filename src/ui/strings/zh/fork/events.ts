@@ -52,22 +52,22 @@ export const events: EventWords = {
   'region.store-not-match': ({ meantFor }, n) => `${n.who} 拒绝了一个发给 ${meantFor} 的请求`,
   'client.invoked': ({ op, key, value }, n) =>
     op === 'get'
-      ? `${n.who} 请求读取 ${key}`
-      : `${n.who} 请求把 ${key} ${op === 'cas' ? '交换' : '设'}为 ${n.value(value)}`,
+      ? `${n.who} 请求读取 ${n.key(key)}`
+      : `${n.who} 请求把 ${n.key(key)} ${op === 'cas' ? '交换' : '设'}为 ${n.value(value)}`,
   'client.acked': ({ op, key, value }, n) =>
     ({
-      get: `${n.who} 读取 ${key}，得到 ${n.value(value)}`,
-      cas: `${n.who} 得知它对 ${key} 的交换读到了 ${n.value(value)}`,
-      put: `${n.who} 得知对 ${key} 的写入已完成`,
-      delete: `${n.who} 得知 ${key} 已删除`,
+      get: `${n.who} 读取 ${n.key(key)}，得到 ${n.value(value)}`,
+      cas: `${n.who} 得知它对 ${n.key(key)} 的交换读到了 ${n.value(value)}`,
+      put: `${n.who} 得知对 ${n.key(key)} 的写入已完成`,
+      delete: `${n.who} 得知 ${n.key(key)} 已删除`,
     })[op],
-  'client.unknown': ({ key }, n) => `${n.who} 报告对 ${key} 的操作结果未知`,
+  'client.unknown': ({ key }, n) => `${n.who} 报告对 ${n.key(key)} 的操作结果未知`,
   'raw.locked': ({ ts }, n) => `${n.who} 为一次写入取用时间戳 ${n.ts(ts)}`,
   'raw.stamped': ({ ts }, n) => `${n.who} 给一次写入分配时间戳 ${n.ts(ts)}`,
   'raw.proposed': ({ key, value, ts, sourceTs, region }, n) =>
     sourceTs > 0
-      ? `${n.who} 收到 ${n.ts(sourceTs)} 的${value === null ? `删除：${key}` : `写入：${key} = ${n.value(value)}`}`
-      : `${n.who} 以时间戳 ${n.ts(ts)} ${value === null ? `删除 ${key}` : `写入 ${key} = ${n.value(value)}`}${n.hasRegions ? `（Region ${region}）` : ''}`,
+      ? `${n.who} 收到 ${n.ts(sourceTs)} 的${value === null ? `删除：${n.key(key)}` : `写入：${n.key(key)} = ${n.value(value)}`}`
+      : `${n.who} 以时间戳 ${n.ts(ts)} ${value === null ? `删除 ${n.key(key)}` : `写入 ${n.key(key)} = ${n.value(value)}`}${n.hasRegions ? `（Region ${region}）` : ''}`,
   'raw.refused': (_, n) => `${n.who} 拒绝了一次写入`,
   'txn.begun': ({ startTs }, n) => `${n.txn(startTs)} 在 ${n.ts(startTs)} 开始`,
   'txn.read': ({ startTs, keys, values }, n) =>
@@ -75,22 +75,23 @@ export const events: EventWords = {
   'txn.read-for-update': ({ startTs, keys, values }, n) =>
     `${n.txn(startTs)} 为更新而读到 ${n.rows(keys, values)}`,
   'txn.prewrite-proposed': ({ startTs, key, primary }, n) =>
-    `${n.txn(startTs)} 对 ${key === primary ? 'primary key ' : ''}${key} 做 prewrite，以锁住它`,
+    `${n.txn(startTs)} 对 ${key === primary ? 'primary key ' : ''}${n.key(key)} 做 prewrite，以锁住它`,
   'txn.commit-proposed': ({ startTs, key, value, ts, sourceTs }, n) =>
     sourceTs > 0
-      ? `${n.who} 在 ${n.ts(ts)} 提交了 ${key} 在 ${n.ts(sourceTs)} 的副本`
-      : `${n.txn(startTs)} 在 ${n.ts(ts)} 提交${value === null ? `对 ${key} 的删除` : ` ${key} = ${n.value(value)}`}`,
-  'txn.rollback-proposed': ({ startTs, key }, n) => `${n.txn(startTs)} 在 ${key} 上被回滚`,
+      ? `${n.who} 在 ${n.ts(ts)} 提交了 ${n.key(key)} 在 ${n.ts(sourceTs)} 的副本`
+      : `${n.txn(startTs)} 在 ${n.ts(ts)} 提交${value === null ? `对 ${n.key(key)} 的删除` : ` ${n.key(key)} = ${n.value(value)}`}`,
+  'txn.rollback-proposed': ({ startTs, key }, n) => `${n.txn(startTs)} 在 ${n.key(key)} 上被回滚`,
   'txn.rollback-record-proposed': ({ startTs, key }, n) =>
-    `${n.who} 在 ${key} 上记下 ${n.txn(startTs)} 已回滚`,
+    `${n.who} 在 ${n.key(key)} 上记下 ${n.txn(startTs)} 已回滚`,
   'txn.locked': ({ startTs, key, kept }, n) =>
-    `${n.txn(startTs)} 锁住 ${key}${kept === 'memory' ? '，锁只在内存中' : ''}`,
-  'txn.waits': ({ startTs, key, holderTs }, n) => `${n.txn(startTs)} 等待 ${n.txn(holderTs)} 持有的 ${key}`,
+    `${n.txn(startTs)} 锁住 ${n.key(key)}${kept === 'memory' ? '，锁只在内存中' : ''}`,
+  'txn.waits': ({ startTs, key, holderTs }, n) =>
+    `${n.txn(startTs)} 等待 ${n.txn(holderTs)} 持有的 ${n.key(key)}`,
   'txn.deadlock': (_, n) => `${n.who} 发现死锁，并让一个请求失败`,
   'txn.locks-lost': ({ region }, n) => `${n.who} 丢失了 Region ${region} 的内存锁`,
   'txn.locks-moved': (_, n) => `${n.who} 移交了它的内存锁`,
   'txn.refused': ({ error }, n) => `${n.who} 返回错误 ${error}`,
-  'read.served': ({ key, readTs }, n) => `${n.who} 按 ${n.ts(readTs)} 读取 ${key}`,
+  'read.served': ({ key, readTs }, n) => `${n.who} 按 ${n.ts(readTs)} 读取 ${n.key(key)}`,
   'safe-ts.advanced': ({ region, ts }, n) =>
     `${n.who} 认定 Region ${region} 在 ${n.ts(ts)} 之前是完整的（safe ts）`,
   'safe-ts.reset': ({ region, ts, after }, n) =>
@@ -98,12 +99,12 @@ export const events: EventWords = {
   'cdc.subscribed': ({ region, capture, checkpointTs }, n) =>
     `${capture} 从 ${n.ts(checkpointTs)} 起订阅 Region ${region}`,
   'cdc.sent-txn': ({ key, oldValue }, n) =>
-    `${n.who} 把 ${key} 的变更发给 capture，旧值为 ${n.value(oldValue)}`,
+    `${n.who} 把 ${n.key(key)} 的变更发给 capture，旧值为 ${n.value(oldValue)}`,
   'txn.prewriting': ({ startTs }, n) => `${n.txn(startTs)} 发出 prewrite`,
   'cdc.unsubscribed': ({ region }) => `一个订阅者离开 Region ${region}`,
   'cdc.snapshot-taken': ({ region, index }) => `快照包含 Region ${region} 到第 ${index} 条日志为止的数据`,
   'cdc.sent': ({ key, ts, oldValue }, n) =>
-    `${n.who} 把 ${key} 在 ${n.ts(ts)} 的变更发给 capture${oldValue === undefined ? '' : `，旧值为 ${n.value(oldValue)}`}`,
+    `${n.who} 把 ${n.key(key)} 在 ${n.ts(ts)} 的变更发给 capture${oldValue === undefined ? '' : `，旧值为 ${n.value(oldValue)}`}`,
   'cdc.resolved': ({ ts }, n) => `${n.who} 承诺 ${n.ts(ts)} 及之前不再有变更（resolved ts）`,
   'cdc.error': ({ region, error }, n) => `${n.who} 以 ${error} 终止了 Region ${region} 的一个订阅`,
   'cdc.sink-memory': ({ used }, n) => `${n.who} 积压了 ${used} 字节未发出的变更`,
@@ -113,8 +114,8 @@ export const events: EventWords = {
   'span.table-state': ({ span, checkpoint }, n) =>
     `${n.who} 从 ${n.ts(checkpoint)} 开始同步 ${span} 范围的 key`,
   'puller.resolved': ({ ts }, n) => `${n.who} 认为 ${n.ts(ts)} 及之前不再有变更`,
-  'puller.lock-resolved': ({ key }, n) => `${n.who} 清理了 ${key} 上的锁`,
-  'sink.wrote': ({ key, ts }, n) => `${n.who} 把 ${key} 在 ${n.ts(ts)} 的变更写到下游`,
+  'puller.lock-resolved': ({ key }, n) => `${n.who} 清理了 ${n.key(key)} 上的锁`,
+  'sink.wrote': ({ key, ts }, n) => `${n.who} 把 ${n.key(key)} 在 ${n.ts(ts)} 的变更写到下游`,
   'sink.flushed': ({ ts }, n) => `${n.who} 报告 ${n.ts(ts)} 及之前的变更已写入`,
   'changefeed.checkpoint': ({ changefeed, checkpoint }, n) =>
     `${changefeed} 的 checkpoint 表示 ${n.ts(checkpoint)} 及之前已全部同步`,

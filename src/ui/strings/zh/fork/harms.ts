@@ -5,18 +5,18 @@ import type { Names } from '../../fork-words.ts';
 export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['linearizability.read'],
-    ([, key, , value]) => `对 ${key} 的读取得到 ${n.value(value)}，而这不是它最新的写入`,
+    ([, key, , value]) => `对 ${n.key(key)} 的读取得到 ${n.value(value)}，而这不是它最新的写入`,
   ),
   when(
     ['read-your-writes.older'],
     ([, key, , found, acked]) =>
-      `对 ${key} 的读取得到 ${n.value(found)}，尽管 ${n.value(acked)} 在它开始之前已被确认`,
+      `对 ${n.key(key)} 的读取得到 ${n.value(found)}，尽管 ${n.value(acked)} 在它开始之前已被确认`,
   ),
-  when(['linearizability.swapped'], ([, key]) => `对 ${key} 的交换基于一个已被替换的值而成功`),
+  when(['linearizability.swapped'], ([, key]) => `对 ${n.key(key)} 的交换基于一个已被替换的值而成功`),
   when(
     ['linearizability.not-swapped'],
     ([, key, wanted, found]) =>
-      `把 ${key} 交换为 ${n.value(wanted)} 的请求被告知失败，因为该 key 的值是 ${n.value(found)}`,
+      `把 ${n.key(key)} 交换为 ${n.value(wanted)} 的请求被告知失败，因为该 key 的值是 ${n.value(found)}`,
   ),
   when(
     ['provider-order.went-back'],
@@ -26,12 +26,12 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['resolved-ts-safety.late-write'],
     ([, , key, ts, , , resolved]) =>
-      `在承诺 ${n.ts(resolved)} 及之前不再有写入之后，${key} 在 ${n.ts(ts)} 的写入生效了`,
+      `在承诺 ${n.ts(resolved)} 及之前不再有写入之后，${n.key(key)} 在 ${n.ts(ts)} 的写入生效了`,
   ),
   when(
     ['resolved-ts-safety.sent'],
     ([, , , key, ts, , state]) =>
-      `${key} 在 ${n.ts(ts)} 的变更${state[0] === 'subscription.resolved' ? `在承诺 ${n.ts(state[1])} 及之前不再有变更之后才发出` : '被发给了一个未开启的订阅'}`,
+      `${n.key(key)} 在 ${n.ts(ts)} 的变更${state[0] === 'subscription.resolved' ? `在承诺 ${n.ts(state[1])} 及之前不再有变更之后才发出` : '被发给了一个未开启的订阅'}`,
   ),
   when(
     ['resolved-ts-quorum.no-majority'],
@@ -46,43 +46,45 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['resolved-ts-progress.dead-lock'],
     ([, region, startTs, key, , us]) =>
-      `${n.txn(startTs)} 在 ${key} 上的锁已过期 ${formatDuration(us)}，却仍挡着 Region ${region} 的 resolved ts`,
+      `${n.txn(startTs)} 在 ${n.key(key)} 上的锁已过期 ${formatDuration(us)}，却仍挡着 Region ${region} 的 resolved ts`,
   ),
   when(
     ['snapshot-cut.not-sent'],
     ([, , , , resolved, key, ts]) =>
-      `resolved ts 已到 ${n.ts(resolved)}，但 ${key} 在 ${n.ts(ts)} 的变更从未发出`,
+      `resolved ts 已到 ${n.ts(resolved)}，但 ${n.key(key)} 在 ${n.ts(ts)} 的变更从未发出`,
   ),
   when(
     ['snapshot-cut.out-of-order'],
     ([, , , , key, ts, skipped, skippedTs]) =>
-      `${key} 在 ${n.ts(ts)} 的变更已发出，但更早的 ${skipped}（${n.ts(skippedTs)}）被跳过了`,
+      `${n.key(key)} 在 ${n.ts(ts)} 的变更已发出，但更早的 ${skipped}（${n.ts(skippedTs)}）被跳过了`,
   ),
   when(
     ['checkpoint-soundness.lacks'],
     ([, , checkpoint, key, ts]) =>
-      `checkpoint 已到 ${n.ts(checkpoint)}，但下游集群看不到 ${key} 在 ${n.ts(ts)} 的变更`,
+      `checkpoint 已到 ${n.ts(checkpoint)}，但下游集群看不到 ${n.key(key)} 在 ${n.ts(ts)} 的变更`,
   ),
   when(
     ['downstream-equality.differs'],
-    ([, , , , , , [, key]]) => `同步已经结束，而 ${key} 在两个集群中不一致`,
+    ([, , , , , , [, key]]) => `同步已经结束，而 ${n.key(key)} 在两个集群中不一致`,
   ),
   when(
     ['single-writer.former-holder'],
-    ([, former, key, , , holder]) => `${former} 写入了 ${key}，尽管 ${holder} 已接管它所在的范围`,
+    ([, former, key, , , holder]) => `${former} 写入了 ${n.key(key)}，尽管 ${holder} 已接管它所在的范围`,
   ),
   when(
     ['snapshot-isolation.lost-update'],
-    ([, key, startTs, , otherTs]) => `${n.txn(startTs)} 没有看到 ${n.txn(otherTs)} 的更新就覆盖了 ${key}`,
+    ([, key, startTs, , otherTs]) =>
+      `${n.txn(startTs)} 没有看到 ${n.txn(otherTs)} 的更新就覆盖了 ${n.key(key)}`,
   ),
   when(
     ['snapshot-isolation.wrong-version'],
     ([, , key, readTs, found, right, ts]) =>
-      `按 ${n.ts(readTs)} 读取 ${key} 得到 ${n.value(found)}，漏掉了 ${n.ts(ts)} 的 ${n.value(right)}`,
+      `按 ${n.ts(readTs)} 读取 ${n.key(key)} 得到 ${n.value(found)}，漏掉了 ${n.ts(ts)} 的 ${n.value(right)}`,
   ),
   when(
     ['snapshot-isolation.past-changed'],
-    ([, key, ts, , readTs]) => `${key} 在 ${n.ts(ts)} 提交，按 ${n.ts(readTs)} 的读取本应看到它，却没有`,
+    ([, key, ts, , readTs]) =>
+      `${n.key(key)} 在 ${n.ts(ts)} 提交，按 ${n.ts(readTs)} 的读取本应看到它，却没有`,
   ),
   when(
     ['txn-atomicity.half'],
@@ -91,13 +93,13 @@ export const harms = (n: Names): readonly Case<string>[] => [
   ),
   when(
     ['txn-atomicity.carried-in-part'],
-    ([, , key, , missing]) => `下游集群有某个事务的 ${key}，却没有它的 ${missing}`,
+    ([, , key, , missing]) => `下游集群有某个事务的 ${n.key(key)}，却没有它的 ${missing}`,
   ),
   when(['bank-sum.other-sum'], ([, , , , sum, , , right]) => `各账户之和为 ${sum}，而不是 ${right}`),
   when(
     ['old-value.wrong'],
     ([, , key, , sent, right]) =>
-      `${key} 的变更所带的旧值是 ${n.value(sent)}，而它替换的其实是 ${n.value(right)}`,
+      `${n.key(key)} 的变更所带的旧值是 ${n.value(sent)}，而它替换的其实是 ${n.value(right)}`,
   ),
   when(
     ['deadlock-ends.lasts'],
@@ -107,7 +109,7 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['lock-exclusive.taken'],
     ([, , key, startTs, holderTs]) =>
-      `${n.txn(startTs)} 得到了 ${key} 的锁，而 ${n.txn(holderTs)} 并未释放它`,
+      `${n.txn(startTs)} 得到了 ${n.key(key)} 的锁，而 ${n.txn(holderTs)} 并未释放它`,
   ),
   when(
     ['election-safety.other-leader'],

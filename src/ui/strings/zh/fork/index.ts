@@ -21,6 +21,8 @@ export const forkZh: ForkWords = {
   until: (text, moment) => `${text}，直到 ${moment}`,
   delayed: (from, duration) => `来自 ${from} 的消息延迟了 ${duration}`,
   answered: (by) => `应答来自 ${by}`,
+  sentBy: (by) => `它由 ${by} 发出`,
+  it: '它',
   slow: (duration) => `延迟 ${duration}`,
   via: (process) => `经由 ${process}`,
   messages: { resolved: 'resolved ts', reply: '应答', other: '消息' },
@@ -32,7 +34,7 @@ export const forkZh: ForkWords = {
   withRuleAlways: '从一开始就有这条规则',
   noStep: '没有哪一步被证实是原因。',
   endings: {
-    clean: '直到运行结束，所有检查都成立。',
+    clean: '从那时起直到运行结束，所有检查都成立。',
     spared: '这个损害不会发生，但仍有别的检查失败。',
     harmed: '即使有这条规则，运行也会出错。',
   },
