@@ -27,6 +27,7 @@ export type CardKind =
   | 'gc.collected'
   | 'raft.role-changed'
   | 'raft.applied'
+  | 'raft.snapshot-sent'
   | 'raft.snapshot-applied'
   | 'quorum.answered'
   | 'region.split-proposed'
@@ -86,6 +87,7 @@ export type CardKind =
   | 'ddl.applied'
   | 'sql.committed'
   | 'queue.appended'
+  | 'queue.watermark'
   | 'storage.put'
   | 'syncpoint.written'
   | 'syncpoint.repeated'
@@ -120,6 +122,8 @@ export interface Card {
   readonly isStep: boolean;
   /** When its faults ended, if that was before the harm. */
   readonly healedAt: SimTime | null;
+  /** When its store applied the write that it proposes. */
+  readonly appliedAt: SimTime | null;
   /** The messages that led to it, oldest first. */
   readonly messages: readonly SentMessage[];
 }

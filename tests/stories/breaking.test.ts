@@ -25,8 +25,8 @@ const taught = new Set(
 /** The rules of the course, and one for each kind of damage. `engine/sweep/exhibits.test.ts` breaks every rule in every run. */
 const sampled = oneOfEach(shown, ({ id, guards }) => (taught.has(id) ? id : guards[0]));
 
-/** These rules are kept by withholding an answer or a timestamp, so their runs have nothing to compare. */
-const WITHHELD = new Set(['R-READ-QUORUM', 'R-READ-CTX-UNIQUE', 'R-CLEAR-ON-FAILED-FLUSH']);
+/** These rules are kept by withholding an answer, so their runs have nothing to compare. */
+const WITHHELD = new Set(['R-READ-QUORUM', 'R-READ-CTX-UNIQUE']);
 
 /** The receipt, compared with what the check counted by itself. */
 function expectTrue({ damage: { says }, receipt, halves }: Both): void {

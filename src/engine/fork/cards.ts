@@ -4,10 +4,10 @@ import { FAULTS, type Chosen } from './choose.ts';
 import { messagesFrom, messagesTo } from './messages.ts';
 import { processesOf } from './relevance.ts';
 import type { Found } from './search.ts';
-import { ofKind, type Shown } from './witnesses.ts';
+import { ofKind, type Shown } from './lookups.ts';
 
 const TOGETHER_MAX = 3;
-const PLAIN = { isStep: false, healedAt: null, messages: [] };
+const PLAIN = { isStep: false, healedAt: null, appliedAt: null, messages: [] };
 
 /** Puts the chosen events on cards, and joins those by the messages between them. */
 export function cardsOf(
@@ -56,6 +56,13 @@ function cardOf(record: Shown, records: readonly TraceRecord[], actor: string): 
   const { at, event } = record;
   const ends = processesOf(record);
   const card = { ...PLAIN, at, process: ends.includes(actor) ? actor : (ends[0] ?? ''), events: [event] };
+  if (event.kind === 'raw.proposed' || event.kind === 'txn.commit-proposed') {
+    const applied = ofKind(records, 'raft.applied').find(
+      ({ event: { store, region, from, terms } }) =>
+        store === event.store && region === event.region && terms[event.index - from] === event.term,
+    );
+    return { ...card, appliedAt: applied?.at ?? null };
+  }
   if (!FAULTS.includes(event.kind)) return card;
   const healOf = ({ n, event: fault }: Shown) =>
     records.find(

@@ -3,10 +3,11 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { Concerns } from './concerns.ts';
 import { isTurningPoint, OF_STEP, relevanceTo } from './relevance.ts';
 import type { Found } from './search.ts';
-import { ofKind, witnessesOf, type Shown } from './witnesses.ts';
+import { ofKind, type Shown } from './lookups.ts';
+import { witnessesOf } from './witnesses.ts';
 
 /** The rule's step is one of them. */
-export const CARDS_MAX = 6;
+const CARDS_MAX = 6;
 
 export const FAULTS: readonly CardKind[] = ['fault.began', 'process.crashed', 'process.paused'];
 

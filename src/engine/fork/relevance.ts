@@ -1,12 +1,12 @@
 import type { CardEvent } from '../../model/fork.ts';
 import type { ProcessId } from '../../model/ids.ts';
-import type { Shown } from './witnesses.ts';
+import type { Shown } from './lookups.ts';
 
 /** The fields that tie events together, by weight: a transaction or a key says more than a Region. */
 const TIES: readonly (readonly [weight: number, ...fields: string[]])[] = [
   [16, 'startTs', 'lockTs'],
   [8, 'key', 'keys'],
-  [8, 'ts'],
+  [8, 'ts', 'sourceTs'],
   [4, 'request'],
   [4, 'requestId', 'requestIds'],
   [2, 'region', 'regions', 'source', 'newRegion'],
@@ -25,7 +25,7 @@ const HANDOVERS: readonly string[] = [
 ];
 
 function valuesOf(event: CardEvent, fields: readonly string[]): unknown[] {
-  return fields.flatMap((field) => (event as Record<string, unknown>)[field] ?? []);
+  return fields.flatMap((field) => (event as Record<string, unknown>)[field] || []);
 }
 
 /** The processes that an event happens to. The first is its lane. */

@@ -1,122 +1,28 @@
-import type { CardEvent, CardKind } from '../../model/fork.ts';
-import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import type { Ts } from '../../model/ts.ts';
+import type { EventOf } from '../../model/trace.ts';
 import { answerFor, when } from '../../model/words/violations/cases.ts';
 import type { Case } from '../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-
-export type Shown<Event = CardEvent> = Omit<TraceRecord, 'event'> & { readonly event: Event };
-
-/** Finds events that a violation speaks of, among the records before it. */
-export type Witness<Event = CardEvent> = (past: readonly TraceRecord[]) => readonly Shown<Event>[];
-
-export const ofKind = <K extends CardKind>(past: readonly TraceRecord[], kind: K) =>
-  past.filter(({ event }) => event.kind === kind) as unknown as Shown<EventOf<K>>[];
-
-/** The last event of a kind that fits. */
-const seen =
-  <K extends CardKind>(kind: K, is: (event: EventOf<K>) => boolean): Witness<EventOf<K>> =>
-  (past) =>
-    ofKind(past, kind)
-      .filter(({ event }) => is(event))
-      .slice(-1);
-
-const first =
-  <K extends CardKind>(kind: K, is: (event: EventOf<K>) => boolean): Witness<EventOf<K>> =>
-  (past) =>
-    seen(kind, is)(past.toReversed());
-
-/** An event, and the witnesses that it leads to. */
-const leadingTo =
-  <Event extends CardEvent>(lead: Witness<Event>, more: (event: Event) => readonly Witness[]): Witness =>
-  (past) =>
-    lead(past).flatMap((record) => [record, ...more(record.event).flatMap((witness) => witness(past))]);
-
-/** The last `count` writes of a key that an earlier write hides with its larger timestamp, and that write. */
-const inverted =
-  (key: string, count = 1): Witness =>
-  (past) => {
-    const writes = ofKind(past, 'raw.proposed').filter(
-      ({ event }) => event.cluster === 'upstream' && event.key === key,
-    );
-    let [highest] = writes;
-    let pair = writes.slice(-2);
-    for (const write of writes) {
-      if (highest !== undefined && write.event.ts < highest.event.ts)
-        pair = [
-          highest,
-          ...writes.slice(writes.indexOf(highest) + 1, writes.indexOf(write) + 1).slice(-count),
-        ];
-      else highest = write;
-    }
-    return pair;
-  };
-
-const read = (key: string): Witness =>
-  seen('client.acked', (event) => event.key === key && event.op === 'get');
-
-const written = (key: string, ts: Ts): readonly Witness[] => [
-  seen('raw.proposed', (event) => event.cluster === 'upstream' && event.key === key && event.ts === ts),
-  seen(
-    'txn.commit-proposed',
-    (event) => event.cluster === 'upstream' && event.key === key && event.ts === ts,
-  ),
-];
-
-const WRITES = ['raw.proposed', 'txn.commit-proposed'] as const;
-const ARRIVALS = ['sql.committed', 'queue.appended', 'storage.put'] as const;
-
-/** What the second cluster was given last for a key. */
-const copied = (key: string): readonly Witness[] =>
-  WRITES.map((kind) => seen(kind, (event) => event.cluster === 'recovery' && event.key === key));
-
-/** The copy of a version, if there was one, and what replaced it. */
-const overwritten = (key: string, ts: Ts): readonly Witness[] =>
-  WRITES.map((kind) =>
-    leadingTo(
-      first(kind, (event) => event.cluster === 'recovery' && event.key === key && event.sourceTs === ts),
-      () => copied(key),
-    ),
-  );
-
-const orElse =
-  (wanted: readonly Witness[], others: readonly Witness[]): Witness =>
-  (past) => {
-    const found = wanted.flatMap((witness) => witness(past));
-    return found.length > 0 ? found : others.flatMap((witness) => witness(past));
-  };
-
-/** A resolved ts that had passed a raw write before it was proposed. */
-const promisedBefore =
-  (key: string, ts: Ts): Witness =>
-  (past) =>
-    seen(
-      'raw.proposed',
-      (event) => event.key === key && event.ts === ts,
-    )(past).flatMap((write) =>
-      seen(
-        'cdc.resolved',
-        (event) => event.ts >= ts && event.regions.includes(write.event.region),
-      )(past.filter(({ n }) => n < write.n)),
-    );
-
-const arrived = (key: string, ts: Ts): readonly Witness[] =>
-  ARRIVALS.map((kind) =>
-    seen(kind, ({ keys, tss }) => keys.some((each, i) => each === key && tss[i] === ts)),
-  );
-
-const applied = (jobTs: Ts): Witness => seen('ddl.applied', (event) => event.ts === jobTs);
-
-const passed = (ts: Ts): Witness => first('changefeed.persisted', (event) => event.checkpoint >= ts);
-
-const elected = (region: number, store: number): Witness =>
-  seen(
-    'raft.role-changed',
-    (event) => event.region === region && event.store === store && event.role === 'leader',
-  );
-
-const ofView = (kind: CardKind, stream: string, view: string): Witness =>
-  seen(kind, (event) => 'view' in event && event.stream === stream && event.view === view);
+import {
+  applied,
+  ARRIVALS,
+  arrived,
+  copied,
+  elected,
+  first,
+  inverted,
+  leadingTo,
+  ofView,
+  orElse,
+  overtaken,
+  overwritten,
+  passed,
+  promisedBefore,
+  read,
+  seen,
+  WRITES,
+  written,
+  type Witness,
+} from './lookups.ts';
 
 const WITNESSES: readonly Case<readonly Witness[]>[] = [
   when(['tso-monotonic.granted-again'], (says) => {
@@ -333,18 +239,19 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     first('txn.commit-proposed', (event) => event.key.startsWith(`t${says[4]}_`) && event.ts <= says[2]),
     says[0] === 'tables-covered.redo' ? seen('redo.durable', () => true) : passed(says[2]),
   ]),
-  when(['target-contents.untrue'], ([, , , key]) =>
-    ARRIVALS.map((kind) =>
+  when(['target-contents.untrue'], ([, , , key]) => [
+    overtaken,
+    ...ARRIVALS.map((kind) =>
       leadingTo(
         seen(kind, ({ keys }) => keys.includes(key)),
         ({ keys, tss }) =>
           tss
             .filter((_, i) => keys[i] === key)
-            .slice(-1)
+            .slice(0, 1)
             .flatMap((ts) => written(key, ts)),
       ),
     ),
-  ),
+  ]),
   when(['sink-memory.over-quota'], (says) => [seen('cdc.sink-memory', (event) => event.store === says[1])]),
   when(['sink-order.older', 'sink-order.beyond-resolved'], (says) => {
     const [, capture, key, ts, span] = says;
@@ -468,11 +375,16 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     seen('raw.proposed', (event) => event.region === says[1] && event.index === says[4]),
   ]),
   when(['merge-completeness.source-gone', 'merge-completeness.source-behind'], (says) => {
-    const [, store, region, source] = says;
+    const [, store, region, source, index] = says;
+    const isLast = (event: EventOf<'region.merge-prepared'>) =>
+      event.region === source && event.index === index;
     return [
       seen('region.destroyed', (event) => event.region === source && event.store === store),
       seen('region.merge-prepared', (event) => event.region === source && event.store === store),
-      first('region.merge-prepared', (event) => event.region === source && event.index === says[4]),
+      orElse(
+        [seen('region.merge-prepared', (event) => isLast(event) && event.store === store)],
+        [first('region.merge-prepared', isLast)],
+      ),
       seen('region.merge-committed', (event) => event.region === region && event.store === store),
     ];
   }),

@@ -58,6 +58,7 @@ export interface Both {
   readonly damage: Damage;
   /** All up to the damage. */
   readonly violations: readonly Damage[];
+  readonly crashes: readonly { readonly at: SimTime; readonly process: string }[];
   readonly receipt: Receipt | null;
   readonly receiptAt: SimTime;
   /** Null: no picture explains this harm, and the run with the rule was not played. */
@@ -108,7 +109,17 @@ export async function runBoth(
     if (damage === null) return ok(null);
     const { question, ...wrong } = await receiptIn(without, broken, damage);
     const violations = violationsOf(await recordsIn(without, damage.at, ['check.violated']));
-    const found = { scenario: broken, damage, violations, receipt: wrong.receipt, receiptAt: wrong.at };
+    const crashes = (await recordsIn(without, damage.at, ['process.crashed'])).flatMap(({ at, event }) =>
+      event.kind === 'process.crashed' ? { at, process: event.process } : [],
+    );
+    const found = {
+      scenario: broken,
+      damage,
+      violations,
+      crashes,
+      receipt: wrong.receipt,
+      receiptAt: wrong.at,
+    };
     const cause = causeOf(subjectFor(broken), damage, question, violations, rule.id);
     if (cause === null) return ok({ ...found, halves: null });
 

@@ -16,13 +16,14 @@ export interface Names {
   /** A key that looks like a word is called a key. */
   key(key: string): string;
   ts(ts: Ts): string;
-  range(last: Ts, count: number): string;
+  /** The end of a batch of timestamps that the harm names, or else its first. */
+  granted(last: Ts, count: number): string;
   value(value: string | null): string;
   /** T1, T2 and so on, in the order of their first mention. */
   txn(startTs: Ts): string;
   /** The harmed key with its value, or else the first two. */
   rows(keys: readonly string[], values: readonly (string | null)[]): string;
-  /** The harmed change among those that arrived, or else the last. */
+  /** The harmed change among those that arrived, or else the first. */
   change(arrival: Arrival): readonly [key: string, ts: string];
   tell(statement: Statement): string;
 }

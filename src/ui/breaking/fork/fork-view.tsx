@@ -83,9 +83,9 @@ export function ForkView({ fork, rule, both, onOpen }: ForkProps) {
           </h2>
           <p className="fork-rule">{firstSentence(tellRule(rule))}</p>
           <p>
-            {step < 0 && fork.ending !== 'harmed' && `${noStep} `}
             {instead.map(({ text }) => `${text} `)}
             <strong>{endings[fork.ending]}</strong>
+            {step < 0 && fork.ending !== 'harmed' && ` ${noStep}`}
           </p>
         </div>
         <button type="button" className="fork-harm" title={open} onClick={() => onOpen(fork.origin.at)}>

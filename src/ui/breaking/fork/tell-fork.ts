@@ -1,7 +1,7 @@
 import { isSlow, type Arrow, type Card, type CardEvent, type Fork, type Harm } from '../../../model/fork.ts';
 import { withStageNames } from '../../../model/log.ts';
 import { formatDuration, US_PER_S, type SimTime } from '../../../model/time.ts';
-import { formatTs, logicalOf, type Ts } from '../../../model/ts.ts';
+import { formatTs, type Ts } from '../../../model/ts.ts';
 import { answerFor } from '../../../model/words/violations/cases.ts';
 import { short } from '../../base/short.ts';
 import { forkEn, type ForkWords } from '../../strings/en/fork/index.ts';
@@ -18,7 +18,8 @@ export interface ToldCard extends Card {
 }
 
 /** It matters which store gave these: it may not be the leader. */
-const isAnswer = ({ kind }: CardEvent): boolean => kind === 'client.acked' || kind === 'txn.read';
+const isAnswer = (event: CardEvent): boolean =>
+  event.kind === 'client.acked' || (event.kind === 'txn.read' && event.keys.length === 1);
 /** It matters which capture sent these: it may have been replaced. */
 const isCopy = (event: CardEvent): boolean => 'sourceTs' in event && event.sourceTs > 0;
 
@@ -26,51 +27,61 @@ export const words = (): ForkWords => forkWords(forkEn);
 
 export const moment = (at: SimTime): string => `${(at / US_PER_S).toFixed(3)} s`;
 
-/** A fork in the language of the page. `later` shows the headline's harm, where the cards lead to an earlier or smaller one. */
-export function tellFork(
-  fork: Fork,
-  rule: string,
-  { damage, receipt, receiptAt }: Pick<Both, 'damage' | 'receipt' | 'receiptAt'>,
-) {
-  const { events, harms, lapses, network, and, until, delayed, answered, sentBy, it } = words();
+/** A fork in the language of the page. */
+export function tellFork(fork: Fork, rule: string, both: Both) {
   const names = namesIn(fork);
   const tellCard = (card: Card): ToldCard => {
     const who = card.process;
-    const told = card.events
-      .map((event) =>
-        (events[event.kind] as (event: CardEvent, names: Names) => string)(event, { ...names, who }),
-      )
-      .join(and);
-    const sender = card.messages.at(-1)?.from;
-    const parts = [
-      card.healedAt === null ? told : until(told, moment(card.healedAt)),
-      ...card.messages
-        .filter(isSlow)
-        .map(({ from, at, sentAt }) => delayed(from, formatDuration(at - sentAt))),
-      ...(sender !== undefined && card.events.some(isAnswer) ? [answered(sender)] : []),
-      ...(sender?.startsWith('capture') && card.events.some(isCopy) ? [sentBy(sender)] : []),
-    ].filter((part) => part !== '');
+    const parts = [eventsOn(card, { ...names, who }), ...notesOn(card, fork)].filter((part) => part !== '');
     const text = parts.map(sentence).join(' ');
-    const lane = who === '' ? network : capitalized(named(who));
-    return {
-      ...card,
-      lane,
-      lapse: card.isStep
-        ? sentence(`${text.startsWith(lane) && parts.length === 1 ? it : `${who} `}${lapses[rule]}`)
-        : '',
-      text,
-    };
+    const lane = who === '' ? words().network : capitalized(named(who));
+    const subject = text.startsWith(lane) && parts.length === 1 ? words().it : `${who} `;
+    return { ...card, lane, text, lapse: card.isStep ? sentence(subject + words().lapses[rule]) : '' };
   };
-  const tellHarm = ({ says }: Harm) => sentence(answerFor(harms(names), says) ?? tell(says));
-  const total = totalOf(receipt);
-  const laterOf = (at: SimTime, text: string) => `${words().later(moment(at))} ${text}`;
-  const other = damage.says[0] === fork.origin.says[0] ? null : laterOf(damage.at, tellHarm(damage));
   return {
     cards: fork.cards.map(tellCard),
-    origin: tellHarm(fork.origin),
-    later: total === null ? other : laterOf(receiptAt, total),
+    origin: tellHarm(fork.origin, names),
+    later: laterIn(both, fork.origin, names),
     instead: fork.instead.map(tellCard),
   };
+}
+
+function eventsOn({ events, healedAt }: Card, names: Names): string {
+  const told = events
+    .map((event) => (words().events[event.kind] as (event: CardEvent, names: Names) => string)(event, names))
+    .join(words().and);
+  return healedAt === null ? told : words().until(told, moment(healedAt));
+}
+
+function notesOn(card: Card, { cards, arrows }: Fork): string[] {
+  const { applied, delayed, answered, sentBy } = words();
+  const { events, messages, appliedAt, isStep } = card;
+  const index = cards.indexOf(card);
+  const sender = messages.at(-1)?.from ?? '';
+  // Behind a slow link every message is late, and few of them matter.
+  const late = (arrows.find(({ to }) => to === index)?.messages ?? (isStep ? messages.slice(-1) : [])).filter(
+    isSlow,
+  );
+  // A proposal reads as done, which misleads where the next card comes before it is.
+  const isOvertaken = appliedAt !== null && appliedAt > (cards[index + 1]?.at ?? Infinity);
+  return [
+    isOvertaken ? applied(moment(appliedAt)) : '',
+    ...late.map(({ from, at, sentAt }) => delayed(from, formatDuration(at - sentAt))),
+    sender !== '' && events.some(isAnswer) ? answered(sender) : '',
+    sender.startsWith('capture') && events.some(isCopy) ? sentBy(sender) : '',
+  ];
+}
+
+const tellHarm = ({ says }: Harm, names: Names): string =>
+  sentence(answerFor(words().harms(names), says) ?? tell(says));
+
+/** The headline's harm, if the cards lead to only its first case. A crash between the two may be what made it last. */
+function laterIn({ damage, receipt, receiptAt, crashes }: Both, origin: Harm, names: Names): string | null {
+  const total = totalOf(receipt) ?? (damage.says[0] === origin.says[0] ? null : tellHarm(damage, names));
+  if (total === null) return null;
+  const [crash, ...more] = crashes.filter(({ at }) => at > origin.at);
+  const then = crash === undefined ? '' : `${sentence(words().thenCrash(crash.process, more.length))} `;
+  return `${then}${words().later(moment(receiptAt))} ${total}`;
 }
 
 /** A row of the bank is told by its balance. */
@@ -83,10 +94,7 @@ function totalOf(receipt: Receipt | null): string | null {
     return receipt.found.label === 'copiedSum'
       ? words().sumsDiffer(String(receipt.told.value), String(receipt.found.value))
       : null;
-  const [row] = receipt.rows;
-  return row === undefined
-    ? null
-    : words().keysDiffer(receipt.differing, row.key, value(row.told), value(row.found));
+  return words().keysDiffer(receipt.differing);
 }
 
 export function tellArrow({ messages }: Arrow): string {
@@ -119,11 +127,7 @@ function namesIn({ cards, origin: { says } }: Fork): Names {
     hasRegions: cards.some(({ events }) => events.some(({ kind }) => kind.startsWith('region.'))),
     key: (key) => (/^[a-z]+$/i.test(key) ? `key ${key}` : key),
     ts: formatTs,
-    range(last, count) {
-      const first = (last - count + 1) as Ts;
-      if (count === 1) return formatTs(last);
-      return `${formatTs(first)} – ${harmed.has(last) ? formatTs(last) : logicalOf(last)}`;
-    },
+    granted: (last, count) => formatTs(harmed.has(last) ? last : ((last - count + 1) as Ts)),
     value,
     txn(startTs) {
       const index = transactions.indexOf(startTs);
@@ -135,7 +139,7 @@ function namesIn({ cards, origin: { says } }: Fork): Names {
     },
     change({ keys, tss }) {
       const scores = keys.map((key, i) => Number(harmed.has(key)) + Number(harmed.has(tss[i])));
-      const index = scores.lastIndexOf(Math.max(...scores));
+      const index = scores.indexOf(Math.max(...scores));
       return [keys[index] ?? '', formatTs(tss[index] as Ts)];
     },
     tell,

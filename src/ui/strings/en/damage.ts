@@ -76,7 +76,7 @@ const DAMAGE: readonly Case<string>[] = [
   when(['write-availability.refused'], () => 'Without the rule, [[|writes fail]] as soon as PD is gone.'),
   when(
     ['resolved-ts-safety.late-write'],
-    () => 'Without the rule, a store publishes a resolved ts, and [[|a write that it covers follows]].',
+    () => 'Without the rule, a write takes effect [[|after the resolved ts has passed it]].',
   ),
   when(['resolved-ts-safety.sent'], (says) =>
     says[6][0] === 'subscription.resolved'
@@ -89,7 +89,7 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['resolved-ts-quorum.no-majority'],
-    () => 'Without the rule, a store answers for a Region that [[|it may no longer lead]].',
+    () => 'Without the rule, a store publishes a resolved ts for keys that [[|it may no longer lead]].',
   ),
   when(
     [
@@ -168,7 +168,7 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['deadlock-ends.lasts'],
-    () => 'Without the rule, transactions [[|wait for each other]] until one times out.',
+    () => 'Without the rule, transactions [[|wait for each other]], and nothing breaks the cycle.',
   ),
   when(
     ['old-value.wrong'],
@@ -176,7 +176,7 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['safe-ts-sound.lacks'],
-    (says) => `Without the rule, store ${says[2]} would answer for a moment of which it [[|lacks a commit]].`,
+    (says) => `Without the rule, store ${says[2]} would serve reads that [[|miss a commit]].`,
   ),
   when(
     ['gc-safe-point.read'],
@@ -204,7 +204,7 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['merge-completeness.late-write'],
-    (says) => `Without the rule, Region ${says[1]} takes a write [[|after PrepareMerge]].`,
+    (says) => `Without the rule, Region ${says[1]} takes a write [[|while it is frozen for a merge]].`,
   ),
   when(
     ['merge-completeness.source-gone', 'merge-completeness.source-behind'],
@@ -217,7 +217,8 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['stream-content.differs'],
-    (says) => `Without the rule, ${says[2]} publishes [[|rows that TiKV never had]] at that position.`,
+    (says) =>
+      `Without the rule, the view “${says[2]}” publishes [[|rows that TiKV never had]] at that position.`,
   ),
   when(
     ['stream-alignment.took'],
@@ -234,11 +235,11 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(
     ['stream-upstream-first.ahead', 'stream-created-below.ahead'],
-    (says) => `Without the rule, ${says[2]} is [[|ahead of the view that it reads]].`,
+    (says) => `Without the rule, the view “${says[2]}” is [[|ahead of the view that it reads]].`,
   ),
   when(
     ['stream-log-kept.truncated'],
-    (says) => `Without the rule, [[|changes are truncated]] that ${says[4]} has not read.`,
+    (says) => `Without the rule, [[|changes are truncated]] that the view “${says[4]}” has not read.`,
   ),
   when(
     ['leader-calm.lonely'],

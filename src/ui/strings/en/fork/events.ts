@@ -35,7 +35,7 @@ export const events: EventWords = {
   'process.started': ({ process, incarnation }) => `${process} ${incarnation > 1 ? 'restarts' : 'starts'}`,
   'pd.elected': (_, n) => `${n.who} becomes PD’s leader`,
   'pd.stepped-down': (_, n) => `${n.who} steps down as PD’s leader`,
-  'tso.granted': ({ last, count }, n) => `${n.who} hands out timestamps ${n.range(last, count)}`,
+  'tso.granted': ({ last, count }, n) => `${n.who} hands out the timestamp ${n.granted(last, count)}`,
   'tso.window-saved': ({ savedMs }, n) => `${n.who} has saved ${savedMs} ms as the bound of timestamps`,
   'ts.flushed': ({ ts }, n) => `${n.who} gets fresh timestamps from PD: ${n.ts(ts)}`,
   'ts.flush-failed': (_, n) => `${n.who} fails to get fresh timestamps from PD`,
@@ -45,6 +45,9 @@ export const events: EventWords = {
     `${n.who} ${ROLES[role]} Region ${region} in term ${term}`,
   'raft.applied': ({ from, terms }, n) =>
     `${n.who} applies log entry ${n.entry}, of term ${terms[n.entry - from]}`,
+  'raft.snapshot-sent': ({ region, to }, n) => `${n.who} sends store ${to} a snapshot of Region ${region}`,
+  'queue.watermark': ({ partition, ts }, n) =>
+    `the watermark says that partition ${partition} is complete up to ${n.ts(ts)}`,
   'raft.snapshot-applied': ({ region }, n) => `${n.who} gets Region ${region} as a snapshot`,
   'quorum.answered': ({ asker, term, reason }, n) =>
     `${n.who} ${reason === null ? 'votes' : 'refuses to vote'} for store ${asker} in term ${term}`,
@@ -108,11 +111,11 @@ export const events: EventWords = {
     `${capture} subscribes to Region ${region}, from ${n.ts(checkpointTs)}`,
   'cdc.sent-txn': ({ key, oldValue }, n) =>
     `${n.who} sends the capture a change of ${n.key(key)}, with the old value ${n.value(oldValue)}`,
-  'txn.prewriting': ({ startTs }, n) => `${n.txn(startTs)} sends its prewrite`,
+  'txn.prewriting': ({ startTs }, n) => `${n.txn(startTs)} asks the leader to lock its keys`,
   'cdc.unsubscribed': ({ region }) => `one subscriber leaves Region ${region}`,
   'cdc.snapshot-taken': ({ region, index }) => `the snapshot has Region ${region} up to log entry ${index}`,
-  'cdc.sent': ({ key, ts, oldValue }, n) =>
-    `${n.who} sends the capture ${n.key(key)} of ${n.ts(ts)}${oldValue === undefined ? '' : `, with the old value ${n.value(oldValue)}`}`,
+  'cdc.sent': ({ key, ts, oldValue, from }, n) =>
+    `${n.who} sends the capture ${n.key(key)} of ${n.ts(ts)}${from === 'scan' ? ', from a scan of older rows' : ''}${oldValue === undefined ? '' : `, with the old value ${n.value(oldValue)}`}`,
   'cdc.resolved': ({ ts }, n) => `${n.who} promises no more changes up to ${n.ts(ts)}, its resolved ts`,
   'cdc.error': ({ region, error }, n) => `${n.who} ends a subscription to Region ${region} with ${error}`,
   'cdc.sink-memory': ({ used }, n) => `${n.who} holds ${used} bytes of unsent changes`,
@@ -132,7 +135,7 @@ export const events: EventWords = {
   'changefeed.state-changed': ({ changefeed, state }) =>
     `changefeed ${changefeed} ${STATES[state] ?? `is ${state}`}`,
   'ddl.done': ({ verb, table, ts, version }, n) =>
-    `${verb} on ${table} commits at ${n.ts(ts)}, as version ${version}`,
+    `${verb} on ${table} commits at ${n.ts(ts)}, ${verb.startsWith('TRUNCATE') ? 'and replaces it with a new table' : `as version ${version}`}`,
   'ddl.sent': ({ verb }, n) => `${n.who} sends ${verb} to the target`,
   'ddl.postponed': ({ verb }, n) => `${n.who} holds ${verb} back`,
   'ddl.queued': ({ verb }, n) => `${n.who} queues ${verb} behind the index`,
@@ -144,13 +147,13 @@ export const events: EventWords = {
     `a syncpoint says that downstream at ${n.ts(secondaryTs)} equals upstream at ${n.ts(primaryTs)}`,
   'syncpoint.repeated': ({ primaryTs }, n) => `${n.who} keeps the existing syncpoint of ${n.ts(primaryTs)}`,
   'redo.durable': ({ resolved }, n) => `the redo log says that it is complete up to ${n.ts(resolved)}`,
-  'stream.defined': ({ view }) => `the view ${view} is created`,
+  'stream.defined': ({ view }) => `the view “${view}” is created`,
   'stream.injected': ({ epoch, views }, n) => `${n.who} sends barrier ${epoch} to ${views.join(', ')}`,
-  'stream.arrived': ({ view, epoch, input }) => `the view ${view} gets barrier ${epoch} on input ${input}`,
-  'stream.took': ({ view, input }) => `the view ${view} takes more rows from input ${input}`,
+  'stream.arrived': ({ view, epoch, input }) => `the view “${view}” gets barrier ${epoch} on input ${input}`,
+  'stream.took': ({ view, input }) => `the view “${view}” takes more rows from input ${input}`,
   'stream.committing': (_, n) => `${n.who} starts to commit a checkpoint`,
-  'stream.committed': ({ view, epoch }) => `the view ${view} commits epoch ${epoch}`,
-  'stream.truncated': ({ view, epoch }, n) => `${n.who} truncates the log of ${view} up to epoch ${epoch}`,
-  'stream.restarting': ({ culprit }, n) => `${n.who} restarts views because of ${culprit}`,
-  'stream.opening': ({ view, epoch }) => `the view ${view} starts again from epoch ${epoch}`,
+  'stream.committed': ({ view, epoch }) => `the view “${view}” commits epoch ${epoch}`,
+  'stream.truncated': ({ view, epoch }, n) => `${n.who} truncates the log of “${view}” up to epoch ${epoch}`,
+  'stream.restarting': ({ culprit }, n) => `${n.who} restarts views after a failure of “${culprit}”`,
+  'stream.opening': ({ view, epoch }) => `the view “${view}” starts again from epoch ${epoch}`,
 };

@@ -25,7 +25,7 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['provider-order.went-back'],
     ([, store, ts, [, floor]]) =>
-      `Store ${store} uses the timestamp ${n.ts(ts)}, although nothing up to ${n.ts(floor)} may be used any more`,
+      `Store ${store} uses the timestamp ${n.ts(ts)}, although it should have discarded all that it had up to ${n.ts(floor)}`,
   ),
   when(
     ['resolved-ts-safety.late-write'],
@@ -45,7 +45,7 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['resolved-ts-progress.never-told'],
     ([, region, store, us]) =>
-      `Region ${region} left store ${store} ${formatDuration(us)} ago, and the capture still waits for it there`,
+      `Region ${region} has been gone from store ${store} for ${formatDuration(us)}, and the capture still waits for it there`,
   ),
   when(
     ['resolved-ts-progress.dead-lock'],
@@ -65,7 +65,7 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['checkpoint-soundness.lacks'],
     ([, , checkpoint, key, ts]) =>
-      `The checkpoint is at ${n.ts(checkpoint)}, but the downstream cluster does not show ${n.key(key)} of ${n.ts(ts)}`,
+      `The checkpoint is at ${n.ts(checkpoint)}, but the downstream cluster lacks the change of ${n.key(key)} from ${n.ts(ts)}`,
   ),
   when(
     ['downstream-equality.differs'],
@@ -74,7 +74,7 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['single-writer.former-holder'],
     ([, former, key, , , holder]) =>
-      `${former} writes ${n.key(key)}, although ${holder} has taken over its range`,
+      `${former} writes ${n.key(key)} while ${holder} replicates the same range`,
   ),
   when(
     ['snapshot-isolation.lost-update'],
@@ -125,11 +125,45 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['stream-content.differs'],
     ([, , view, epoch]) =>
-      `At epoch ${epoch}, the rows of ${view} are not those that TiKV had at its position in the changefeed`,
+      `At epoch ${epoch}, the rows of the view “${view}” are not those that TiKV had at its position in the changefeed`,
   ),
   when(
     ['stream-epoch-order.not-next'],
     ([, , view, epoch, base]) =>
-      `The view ${view} publishes epoch ${epoch}, but goes on computing from epoch ${base}`,
+      `The view “${view}” publishes epoch ${epoch}, but goes on computing from epoch ${base}`,
+  ),
+  when(
+    ['stream-alignment.took'],
+    ([, , view, epoch]) =>
+      `The view “${view}” mixes later rows into epoch ${epoch}, while its other input has not delivered that barrier`,
+  ),
+  when(
+    ['stream-one-epoch.differs'],
+    ([, , view, epoch, table, other]) =>
+      `The view “${view}” restarts with the rows of epoch ${epoch}, but with the ${table} of epoch ${other}`,
+  ),
+  when(
+    ['stream-upstream-first.ahead'],
+    ([, , view, epoch, upstream, other]) =>
+      `The view “${view}” is at epoch ${epoch}, while “${upstream}”, which it reads, is at ${other}`,
+  ),
+  when(
+    ['stream-log-kept.truncated'],
+    ([, , view, epoch, reader, other]) =>
+      `The log of “${view}” is gone up to epoch ${epoch}, but the view “${reader}” has committed only ${other}`,
+  ),
+  when(
+    ['target-contents.differs'],
+    ([, , target, wrong, all]) => `${target} has ${wrong} of ${all} rows wrong or missing`,
+  ),
+  when(
+    ['ddl-once.piled-up'],
+    ([, , verb, , , target, times]) =>
+      `After a timeout, ${verb} is queued ${times} times in ${target}, which will run each`,
+  ),
+  when(
+    ['merge-completeness.late-write'],
+    ([, region, key, , index, frozen]) =>
+      `A write of ${n.key(key)} takes effect at log entry ${index}, although Region ${region} was frozen at ${frozen}`,
   ),
 ];

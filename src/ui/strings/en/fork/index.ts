@@ -22,13 +22,16 @@ export const forkEn = {
   delayed: (from: string, duration: string) => `the message from ${from} was delayed by ${duration}`,
   answered: (by: string) => `the answer is from ${by}`,
   sentBy: (by: string) => `${by} sent it`,
+  applied: (moment: string) => `it takes effect at ${moment}`,
   it: 'it ',
   slow: (duration: string) => `delayed by ${duration}`,
   via: (process: string) => `via ${process}`,
   messages: { resolved: 'resolved ts', reply: 'reply', other: 'message' },
-  later: (moment: string) => `At ${moment}:`,
-  keysDiffer: (keys: number, key: string, upstream: string, downstream: string) =>
-    `${keys === 1 ? '1 key differs:' : `${keys} keys differ. For example,`} ${key} is ${upstream} upstream and ${downstream} downstream.`,
+  later: (moment: string) => `In all, by ${moment}:`,
+  thenCrash: (process: string, more: number) =>
+    more === 0 ? `then ${process} crashes` : `then ${more + 1} processes crash`,
+  keysDiffer: (keys: number) =>
+    `${keys === 1 ? '1 key differs' : `${keys} keys differ`} between the clusters.`,
   sumsDiffer: (upstream: string, downstream: string) =>
     `The accounts add up to ${downstream} downstream, not ${upstream}.`,
   withRule: (card: number) => `With the rule, from step ${card} on`,

@@ -28,7 +28,7 @@ export const events: EventWords = {
   'process.started': ({ process, incarnation }) => `${process} ${incarnation > 1 ? '重启' : '启动'}`,
   'pd.elected': (_, n) => `${n.who} 成为 PD 的 leader`,
   'pd.stepped-down': (_, n) => `${n.who} 卸任 PD 的 leader`,
-  'tso.granted': ({ last, count }, n) => `${n.who} 分配时间戳 ${n.range(last, count)}`,
+  'tso.granted': ({ last, count }, n) => `${n.who} 分配时间戳 ${n.granted(last, count)}`,
   'tso.window-saved': ({ savedMs }, n) => `${n.who} 已把 ${savedMs} ms 保存为时间戳上界`,
   'ts.flushed': ({ ts }, n) => `${n.who} 从 PD 取得新的时间戳：${n.ts(ts)}`,
   'ts.flush-failed': (_, n) => `${n.who} 未能从 PD 取得新的时间戳`,
@@ -38,6 +38,8 @@ export const events: EventWords = {
     `${n.who} 在 term ${term} 成为 Region ${region} 的 ${role}`,
   'raft.applied': ({ from, terms }, n) =>
     `${n.who} apply 了 term ${terms[n.entry - from]} 的第 ${n.entry} 条日志`,
+  'raft.snapshot-sent': ({ region, to }, n) => `${n.who} 向 store ${to} 发送 Region ${region} 的快照`,
+  'queue.watermark': ({ partition, ts }, n) => `水位表示分区 ${partition} 在 ${n.ts(ts)} 及之前是完整的`,
   'raft.snapshot-applied': ({ region }, n) => `${n.who} 通过快照得到 Region ${region}`,
   'quorum.answered': ({ asker, term, reason }, n) =>
     `${n.who} 在 term ${term} ${reason === null ? '' : '拒绝'}投票给 store ${asker}`,
@@ -100,11 +102,11 @@ export const events: EventWords = {
     `${capture} 从 ${n.ts(checkpointTs)} 起订阅 Region ${region}`,
   'cdc.sent-txn': ({ key, oldValue }, n) =>
     `${n.who} 把 ${n.key(key)} 的变更发给 capture，旧值为 ${n.value(oldValue)}`,
-  'txn.prewriting': ({ startTs }, n) => `${n.txn(startTs)} 发出 prewrite`,
+  'txn.prewriting': ({ startTs }, n) => `${n.txn(startTs)} 请求 leader 锁住它的 key`,
   'cdc.unsubscribed': ({ region }) => `一个订阅者离开 Region ${region}`,
   'cdc.snapshot-taken': ({ region, index }) => `快照包含 Region ${region} 到第 ${index} 条日志为止的数据`,
-  'cdc.sent': ({ key, ts, oldValue }, n) =>
-    `${n.who} 把 ${n.key(key)} 在 ${n.ts(ts)} 的变更发给 capture${oldValue === undefined ? '' : `，旧值为 ${n.value(oldValue)}`}`,
+  'cdc.sent': ({ key, ts, oldValue, from }, n) =>
+    `${n.who} 把${from === 'scan' ? '扫描到的' : ''} ${n.key(key)} 在 ${n.ts(ts)} 的变更发给 capture${oldValue === undefined ? '' : `，旧值为 ${n.value(oldValue)}`}`,
   'cdc.resolved': ({ ts }, n) => `${n.who} 承诺 ${n.ts(ts)} 及之前不再有变更（resolved ts）`,
   'cdc.error': ({ region, error }, n) => `${n.who} 以 ${error} 终止了 Region ${region} 的一个订阅`,
   'cdc.sink-memory': ({ used }, n) => `${n.who} 积压了 ${used} 字节未发出的变更`,
@@ -123,7 +125,7 @@ export const events: EventWords = {
   'changefeed.state-changed': ({ changefeed, state }) =>
     `changefeed ${changefeed} ${STATES[state] ?? `进入 ${state} 状态`}`,
   'ddl.done': ({ verb, table, ts, version }, n) =>
-    `${table} 上的 ${verb} 在 ${n.ts(ts)} 提交，版本为 ${version}`,
+    `${table} 上的 ${verb} 在 ${n.ts(ts)} 提交，${verb.startsWith('TRUNCATE') ? '用一张新表取代了它' : `版本为 ${version}`}`,
   'ddl.sent': ({ verb }, n) => `${n.who} 把 ${verb} 发往目标`,
   'ddl.postponed': ({ verb }, n) => `${n.who} 暂缓发送 ${verb}`,
   'ddl.queued': ({ verb }, n) => `${n.who} 把 ${verb} 排在索引之后`,
@@ -135,13 +137,13 @@ export const events: EventWords = {
     `syncpoint 表示下游在 ${n.ts(secondaryTs)} 等于上游在 ${n.ts(primaryTs)}`,
   'syncpoint.repeated': ({ primaryTs }, n) => `${n.who} 保留了 ${n.ts(primaryTs)} 已有的 syncpoint`,
   'redo.durable': ({ resolved }, n) => `redo log 表示它在 ${n.ts(resolved)} 及之前是完整的`,
-  'stream.defined': ({ view }) => `视图 ${view} 被创建`,
+  'stream.defined': ({ view }) => `视图 “${view}” 被创建`,
   'stream.injected': ({ epoch, views }, n) => `${n.who} 向 ${views.join('、')} 发出 barrier ${epoch}`,
-  'stream.arrived': ({ view, epoch, input }) => `视图 ${view} 的输入 ${input} 收到 barrier ${epoch}`,
-  'stream.took': ({ view, input }) => `视图 ${view} 从输入 ${input} 继续取行`,
+  'stream.arrived': ({ view, epoch, input }) => `视图 “${view}” 的输入 ${input} 收到 barrier ${epoch}`,
+  'stream.took': ({ view, input }) => `视图 “${view}” 从输入 ${input} 继续取行`,
   'stream.committing': (_, n) => `${n.who} 开始提交一个 checkpoint`,
-  'stream.committed': ({ view, epoch }) => `视图 ${view} 提交 epoch ${epoch}`,
-  'stream.truncated': ({ view, epoch }, n) => `${n.who} 把 ${view} 的日志截断到 epoch ${epoch}`,
-  'stream.restarting': ({ culprit }, n) => `${n.who} 因 ${culprit} 而重启视图`,
-  'stream.opening': ({ view, epoch }) => `视图 ${view} 从 epoch ${epoch} 重新开始`,
+  'stream.committed': ({ view, epoch }) => `视图 “${view}” 提交 epoch ${epoch}`,
+  'stream.truncated': ({ view, epoch }, n) => `${n.who} 把 “${view}” 的日志截断到 epoch ${epoch}`,
+  'stream.restarting': ({ culprit }, n) => `${n.who} 在“${culprit}”出错后重启视图`,
+  'stream.opening': ({ view, epoch }) => `视图 “${view}” 从 epoch ${epoch} 重新开始`,
 };

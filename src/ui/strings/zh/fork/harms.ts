@@ -21,7 +21,7 @@ export const harms = (n: Names): readonly Case<string>[] => [
   when(
     ['provider-order.went-back'],
     ([, store, ts, [, floor]]) =>
-      `Store ${store} 使用了时间戳 ${n.ts(ts)}，尽管 ${n.ts(floor)} 及之前的都不应再使用`,
+      `Store ${store} 使用了时间戳 ${n.ts(ts)}，尽管它本应丢弃 ${n.ts(floor)} 及之前的所有时间戳`,
   ),
   when(
     ['resolved-ts-safety.late-write'],
@@ -69,7 +69,7 @@ export const harms = (n: Names): readonly Case<string>[] => [
   ),
   when(
     ['single-writer.former-holder'],
-    ([, former, key, , , holder]) => `${former} 写入了 ${n.key(key)}，尽管 ${holder} 已接管它所在的范围`,
+    ([, former, key, , , holder]) => `${former} 写入了 ${n.key(key)}，而 ${holder} 也在同步同一范围`,
   ),
   when(
     ['snapshot-isolation.lost-update'],
@@ -118,10 +118,43 @@ export const harms = (n: Names): readonly Case<string>[] => [
   ),
   when(
     ['stream-content.differs'],
-    ([, , view, epoch]) => `在 epoch ${epoch}，${view} 的行与 TiKV 在对应 changefeed 位置上的不一致`,
+    ([, , view, epoch]) => `在 epoch ${epoch}，“${view}” 的行与 TiKV 在对应 changefeed 位置上的不一致`,
   ),
   when(
     ['stream-epoch-order.not-next'],
-    ([, , view, epoch, base]) => `视图 ${view} 发布了 epoch ${epoch}，却从 epoch ${base} 继续计算`,
+    ([, , view, epoch, base]) => `视图 “${view}” 发布了 epoch ${epoch}，却从 epoch ${base} 继续计算`,
+  ),
+  when(
+    ['stream-alignment.took'],
+    ([, , view, epoch]) => `视图 “${view}” 的另一个输入尚未送达 barrier，它就把更晚的行混入了 epoch ${epoch}`,
+  ),
+  when(
+    ['stream-one-epoch.differs'],
+    ([, , view, epoch, table, other]) =>
+      `视图 “${view}” 重启时，行数据属于 epoch ${epoch}，${table} 却属于 epoch ${other}`,
+  ),
+  when(
+    ['stream-upstream-first.ahead'],
+    ([, , view, epoch, upstream, other]) =>
+      `视图 “${view}” 已到 epoch ${epoch}，而它所读取的 “${upstream}” 还在 ${other}`,
+  ),
+  when(
+    ['stream-log-kept.truncated'],
+    ([, , view, epoch, reader, other]) =>
+      `“${view}” 的日志已截断到 epoch ${epoch}，而视图 “${reader}” 只提交到 ${other}`,
+  ),
+  when(
+    ['target-contents.differs'],
+    ([, , target, wrong, all]) => `${target} 的 ${all} 行中有 ${wrong} 行错误或缺失`,
+  ),
+  when(
+    ['ddl-once.piled-up'],
+    ([, , verb, , , target, times]) =>
+      `超时之后，${verb} 在 ${target} 中排队了 ${times} 次，每一次都会被执行`,
+  ),
+  when(
+    ['merge-completeness.late-write'],
+    ([, region, key, , index, frozen]) =>
+      `对 ${n.key(key)} 的写入在第 ${index} 条日志生效，尽管 Region ${region} 已在第 ${frozen} 条冻结`,
   ),
 ];

@@ -117,7 +117,7 @@ const DAMAGE: readonly Case<string>[] = [
     ['lock-exclusive.taken'],
     (says) => `关闭规则后，第一个事务还持有锁，[[|第二个事务就锁住了 ${says[2]}]]。`,
   ),
-  when(['deadlock-ends.lasts'], () => '关闭规则后，事务[[|互相等待]]，直到其中一个超时。'),
+  when(['deadlock-ends.lasts'], () => '关闭规则后，事务[[|互相等待]]，没有人打破这个循环。'),
   when(['old-value.wrong'], (says) => `关闭规则后，${says[2]} 的变更带有[[|错误的旧值]]。`),
   when(
     ['safe-ts-sound.lacks'],
