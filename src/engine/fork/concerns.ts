@@ -79,7 +79,7 @@ export const CONCERNS: Readonly<Record<string, Concerns>> = {
   'R-KEEP-OBSERVING': { before: ['cdc.unsubscribed', 'changefeed.state-changed'], instead: 'cdc.sent' },
   'R-CONGESTION': { instead: 'cdc.error' },
   'R-FENCE': { before: ['process.paused'], after: ['process.resumed'] },
-  'R-RANGE-LOCK': { before: ['region.merge-committed'], after: ['cdc.sent'] },
+  'R-RANGE-LOCK': { after: ['cdc.sent', 'cdc.sent'] },
   'R-SAFE-INTERVAL': { before: ['puller.resolved', 'raft.role-changed'], instead: 'puller.resolved' },
   'R-RESOLVE-STUCK-LOCKS': { before: ['process.crashed'], instead: 'puller.lock-resolved' },
   'R-SORT': { before: ['cdc.sent'], after: ['cdc.sent'] },
