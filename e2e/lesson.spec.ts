@@ -169,7 +169,7 @@ for (const link of [
   '#/design/undo/3?stop=3',
   '#/design/rawkv-cdc/4?t=2.605105s',
   '#/course/1?stop=3',
-  '#/course/4?part=predict',
+  '#/course/7?part=predict',
   '#/one-write?look=lesson&stop=3',
 ])
   test(`${link} shows no other stop’s sentence first`, async ({ page }) => {

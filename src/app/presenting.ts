@@ -59,7 +59,7 @@ async function showLook(controller: Controller, look: Look): Promise<void> {
     store.setState({
       lesson: authoredLesson({ ...scenario, commands }, choicesOf(store.getState())),
     });
-  await goToStop(controller, lesson?.index ?? 0);
+  await goToStop(controller, lesson?.index ?? 0, lesson?.isAsking === true ? 'ask' : 'jump');
 }
 
 /** Plays in view and stops exactly at the goal, however slow the machine is. Answers with the sentence or the event there. */
