@@ -12,7 +12,7 @@ import { BASE_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
 import type { Parts } from './parts.ts';
 import { printOf } from './print.ts';
-import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO, readMoment } from './source.ts';
+import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO, readMoment, type Source } from './source.ts';
 
 export const URL_COMMAND: Command = {
   name: 'url',
@@ -34,6 +34,11 @@ export const URL_COMMAND: Command = {
   run: url,
 };
 
+/** A step's short link keeps its stop or question, but stands only for an unchanged run. */
+function unchangedStep({ step }: Source, args: Args) {
+  return Object.keys(URL_COMMAND.flags).some((flag) => flag !== '--base' && args.has(flag)) ? null : step;
+}
+
 async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const source = await loadRun(args, io);
   if (!source.ok) return source;
@@ -51,7 +56,6 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
     return fail(`--tool: expected one of ${TOOLS.join(', ')}, got ${JSON.stringify(tool)}`);
   const {
     scenario,
-    step,
     viewpoint: { tool: linked, ...viewpoint },
   } = source.value;
   const opened = tool ?? (look === 'story' || look === 'lesson' ? undefined : linked);
@@ -60,10 +64,8 @@ async function url(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
     io.err(
       `note: the run ends at ${formatMoment(scenario.untilUs)}, and the link opens there; --until makes it longer\n`,
     );
-  // A step's short link keeps its stop or question, but stands only for an unchanged run.
-  const isChanged = Object.keys(URL_COMMAND.flags).some((flag) => flag !== '--base' && args.has(flag));
   const link = await writeAddress(
-    (isChanged ? undefined : step) ??
+    unchangedStep(source.value, args) ??
       runAddress(
         scenario,
         {
