@@ -63,9 +63,9 @@ describe('the TiCDC path', () => {
     expect(lanesAt('elected')).toEqual(['......', '......', '*wwwwww']);
 
     const lateTables = () => spansAt(engine.frame()).columns.filter(({ isLate }) => isLate).length;
-    press(engine, 'ticdc', 'Capture C off');
+    press(engine, 'ticdc', 'Kill capture C');
     expect(lateTables()).toBe(6);
-    press(engine, 'ticdc', 'Capture A off');
+    press(engine, 'ticdc', 'Kill capture A');
     expect(lateTables()).toBe(0);
   });
 });

@@ -137,10 +137,12 @@ export class Run {
     const work = async (portion: () => Promise<boolean>) => {
       while (mine === this.preparations && isOpen() && isWanted()) if (await portion()) return;
     };
-    const spare = () => (this.nextSpare ??= this.parts.startSpareEngine(new AbortController().signal));
+    if (baseline !== null && isOpen())
+      this.nextSpare ??= this.parts.startSpareEngine(new AbortController().signal);
+    const spare = this.nextSpare;
     await Promise.all([
       work(() => engine.prepare(scenario, kindsToKeep(scenario), at, BUDGET_PREPARE_MS)).catch(crashed),
-      baseline && work(() => spare().prepare(baseline, [], at, BUDGET_TRAVEL_MS)).catch(() => undefined),
+      baseline && spare && work(() => spare.prepare(baseline, [], at, BUDGET_TRAVEL_MS)).catch(() => null),
     ]);
   }
 
