@@ -15,7 +15,8 @@ export function open(world: World, from: Process, to: Process, ctx: Context): vo
   const back = world.direction(to, from);
   const isReplaced = back.state === 'half-open' || back.state === 'dead';
   if (isReplaced) close(world, back);
-  world.direction(from, to).state = back.state = 'open';
+  world.direction(from, to).state = 'open';
+  back.state = 'open';
   if (back.backlog.length > 0) scheduleRetransmit(world, to, from, 0);
   if (isReplaced) onDisconnected(world, to, from.id, ctx);
 }

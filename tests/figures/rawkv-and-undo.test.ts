@@ -41,7 +41,8 @@ test.each([
   ['Split, Move leader, Write', false],
   ['Cut off store 2, Merge, Write', false],
   ['Merge, Write, Write, Write, Write', true],
-  ['Move leader, Move leader, Cut off store 2, Write, Merge, Write', true],
+  // The switch first reconnects store 2, which must hear PD to give its leadership back.
+  ['Move leader, Cut off store 2, Move leader, Cut off store 2, Write, Merge, Write', true],
 ])('after %s, the last timestamp has gone back: %s', async (presses, isBack) => {
   const { engine, switches } = yourTurn({ design: 'rawkv-cdc', step: 3 });
   for (const name of presses.split(', ')) {

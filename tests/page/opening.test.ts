@@ -10,7 +10,7 @@ import { openTab, valueOf, type TestTab } from './tab.ts';
 const LESSON = '#/hlc-split?look=lesson';
 const PUT = { do: 'put', key: 'z', value: '1' } as const;
 const atStop = (index: number) => ({ lesson: { isOpen: true, move: null, index }, playing: false });
-const addressOf = (tab: TestTab) => expect.poll(() => tab.address.href, { interval: 5, timeout: 30_000 });
+const SOON = { interval: 5, timeout: 30_000 };
 
 test.each<[string, object]>([
   ['', { scenario: { id: 'a-store-dies' }, playing: true }],
@@ -98,11 +98,11 @@ test('a story keeps its short address until it is touched, and then a reload kee
   await new Promise((resolve) => setTimeout(resolve, 300));
   expect(tab.address.href).toMatch(/#\/hlc-split$/);
   showTool(tab.controller, 'log');
-  await addressOf(tab).toContain('tool=log');
+  await expect.poll(() => tab.address.href, SOON).toContain('tool=log');
   await actAlone(tab.controller, PUT);
-  await addressOf(tab).toContain('#/run/');
+  await expect.poll(() => tab.address.href, SOON).toContain('#/run/');
   await tab.controller.seek(700_000);
-  await addressOf(tab).toContain('t=0.7s');
+  await expect.poll(() => tab.address.href, SOON).toContain('t=0.7s');
   expect((await openTab(tab.address.href)).state).toMatchObject({
     commands: tab.state.commands,
     cursor: 700_000,
@@ -120,7 +120,7 @@ test.each<[string, (tab: TestTab) => unknown, entries: number]>([
 ])('going to %s changes the address and the history', async (part, go, entries) => {
   const tab = await openTab('#/hlc-split?t=0.1s');
   await go(tab);
-  await addressOf(tab).toContain(part);
+  await expect.poll(() => tab.address.href, SOON).toContain(part);
   expect(tab.earlier).toHaveLength(entries);
 });
 
@@ -133,13 +133,13 @@ test('a lesson plays to its next stop, and its address follows', async () => {
   await moving;
   expect(frames, 'a motion of about 4 s').toSatisfy((count: number) => count > 15 && count < 50);
   expect(tab.state).toMatchObject(atStop(1));
-  await addressOf(tab).toContain('look=lesson&stop=2');
+  await expect.poll(() => tab.address.href, SOON).toContain('look=lesson&stop=2');
   const { cursor } = tab.state;
   expect((await openTab(`${LESSON}&t=${cursor}us`)).state).toMatchObject(atStop(1));
   await scrubTo(tab.controller, 0.5);
   expect(tab.state).toMatchObject({ cursor: Math.round(cursor / 2), lesson: { isOpen: true } });
   showEverything(tab.store);
-  await addressOf(tab).toContain('look=story&stop=2');
+  await expect.poll(() => tab.address.href, SOON).toContain('look=story&stop=2');
 });
 
 test('leaving Explain early returns to the visitor’s run', async () => {

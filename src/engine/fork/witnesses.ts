@@ -360,12 +360,12 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     ),
   ),
   when(['election-safety.other-leader'], (says) => {
-    const [, region, store, follows, term, , elected] = says;
+    const [, region, store, follows, term, , winner] = says;
     const inTerm = (event: EventOf<'raft.role-changed'>) => event.region === region && event.term === term;
     return [
       seen(
         'raft.role-changed',
-        (event) => inTerm(event) && event.store === elected && event.role === 'leader',
+        (event) => inTerm(event) && event.store === winner && event.role === 'leader',
       ),
       seen('raft.role-changed', (event) => inTerm(event) && event.store === store && event.lead === follows),
     ];

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { openHunt, showBroken } from '../state/navigate.ts';
@@ -64,7 +64,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
 
   return (
     <>
-      {header ?? <HeaderBar title={tellStory(story?.id, story?.title ?? '')} />}
+      {header ?? <HeaderBar title={titleOf(story)} />}
       <main
         className="story breaking"
         style={unitStyle(venue)}
@@ -76,16 +76,9 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
           {'share' in state && (
             <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
           )}
-          {halves !== null && <BothRuns halves={halves} share={share} />}
-          {both !== null &&
-            (typeof search === 'number' ? (
-              <label className="breaking-search">
-                {words().searching}
-                <progress value={search} className="breaking-progress" />
-              </label>
-            ) : (
-              <ForkView fork={search} rule={rule} both={both} onOpen={(at) => void lookAround(at)} />
-            ))}
+          {both !== null && (
+            <Explanation {...{ rule, both, search, share }} onOpen={(at) => void lookAround(at)} />
+          )}
         </div>
         <footer className="breaking-foot">
           <p>
@@ -136,6 +129,30 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
     </>
   );
 }
+
+type ExplanationProps = Omit<ComponentProps<typeof ForkView>, 'fork'> & {
+  search: Fork | number;
+  share: number;
+};
+
+function Explanation({ search, share, ...props }: ExplanationProps) {
+  const { halves } = props.both;
+  return (
+    <>
+      {halves !== null && <BothRuns halves={halves} share={share} />}
+      {typeof search === 'number' ? (
+        <label className="breaking-search">
+          {words().searching}
+          <progress value={search} className="breaking-progress" />
+        </label>
+      ) : (
+        <ForkView fork={search} {...props} />
+      )}
+    </>
+  );
+}
+
+const titleOf = (story: ScenarioDoc | null): string => tellStory(story?.id, story?.title ?? '');
 
 function captionOf(state: BothState, story: ScenarioDoc | null, fork: Fork | null): string {
   if ('error' in state) return say.breaking.failed(state.error);

@@ -1,3 +1,4 @@
+import { must } from '../../../base/assert.ts';
 import { isSlow, type Arrow, type Card, type CardEvent, type Fork, type Harm } from '../../../model/fork.ts';
 import { withStageNames } from '../../../model/log.ts';
 import { formatDuration, US_PER_S, type SimTime } from '../../../model/time.ts';
@@ -73,7 +74,7 @@ function notesOn(card: Card, { cards, arrows }: Fork): string[] {
 }
 
 const tellHarm = ({ says }: Harm, names: Names): string =>
-  sentence(answerFor(words().harms(names), says) ?? tell(says));
+  sentence(answerFor(words().harms, says)?.(names) ?? tell(says));
 
 /** The headline's harm, if the cards lead to only its first case. A crash between the two may be what made it last. */
 function laterIn({ damage, receipt, receiptAt, crashes }: Both, origin: Harm, names: Names): string | null {
@@ -99,7 +100,7 @@ function totalOf(receipt: Receipt | null): string | null {
 
 export function tellArrow({ messages }: Arrow): string {
   const { via, slow, messages: kinds } = words();
-  const [{ kind = '', to = '' } = {}] = messages;
+  const { kind, to } = must(messages[0], 'message of an arrow');
   const plain = kind.endsWith('response') ? kinds.reply : kinds.other;
   const name = kind === 'cdc.resolved' ? kinds.resolved : plain;
   const delays = messages.filter(isSlow).map(({ at, sentAt }) => at - sentAt);

@@ -3,167 +3,209 @@ import { when, type Case } from '../../../../model/words/violations/cases.ts';
 import type { Names } from '../../fork-words.ts';
 
 /** Plainer words for the violations whose own report is written for the log. */
-export const harms = (n: Names): readonly Case<string>[] => [
+export const harms: readonly Case<(names: Names) => string>[] = [
   when(
     ['linearizability.read'],
-    ([, key, , value]) => `The read of ${n.key(key)} finds ${n.value(value)}, which is not its latest write`,
+    ([, key, , value]) =>
+      (n) =>
+        `The read of ${n.key(key)} finds ${n.value(value)}, which is not its latest write`,
   ),
   when(
     ['read-your-writes.older'],
     ([, key, , found, acked]) =>
-      `The read of ${n.key(key)} finds ${n.value(found)}, although ${n.value(acked)} was acknowledged before it began`,
+      (n) =>
+        `The read of ${n.key(key)} finds ${n.value(found)}, although ${n.value(acked)} was acknowledged before it began`,
   ),
   when(
     ['linearizability.swapped'],
-    ([, key]) => `A swap of ${n.key(key)} succeeds on a value that was already replaced`,
+    ([, key]) =>
+      (n) =>
+        `A swap of ${n.key(key)} succeeds on a value that was already replaced`,
   ),
   when(
     ['linearizability.not-swapped'],
     ([, key, wanted, found]) =>
-      `The swap of ${n.key(key)} to ${n.value(wanted)} is told that it failed, because the key holds ${n.value(found)}`,
+      (n) =>
+        `The swap of ${n.key(key)} to ${n.value(wanted)} is told that it failed, because the key holds ${n.value(found)}`,
   ),
   when(
     ['provider-order.went-back'],
     ([, store, ts, [, floor]]) =>
-      `Store ${store} uses the timestamp ${n.ts(ts)}, although it should have discarded all that it had up to ${n.ts(floor)}`,
+      (n) =>
+        `Store ${store} uses the timestamp ${n.ts(ts)}, although it should have discarded all that it had up to ${n.ts(floor)}`,
   ),
   when(
     ['resolved-ts-safety.late-write'],
     ([, , key, ts, , , resolved]) =>
-      `A write of ${n.key(key)} at ${n.ts(ts)} takes effect after the promise that none up to ${n.ts(resolved)} would`,
+      (n) =>
+        `A write of ${n.key(key)} at ${n.ts(ts)} takes effect after the promise that none up to ${n.ts(resolved)} would`,
   ),
   when(
     ['resolved-ts-safety.sent'],
     ([, , , key, ts, , state]) =>
-      `${n.key(key)} of ${n.ts(ts)} is sent ${state[0] === 'subscription.resolved' ? `after the promise that nothing up to ${n.ts(state[1])} would be` : 'for a subscription that is not open'}`,
+      (n) =>
+        `${n.key(key)} of ${n.ts(ts)} is sent ${state[0] === 'subscription.resolved' ? `after the promise that nothing up to ${n.ts(state[1])} would be` : 'for a subscription that is not open'}`,
   ),
   when(
     ['resolved-ts-quorum.no-majority'],
     ([, region, store, ts]) =>
-      `Store ${store} publishes the resolved ts ${n.ts(ts)}, but no majority has confirmed it as leader of Region ${region} with that range`,
+      (n) =>
+        `Store ${store} publishes the resolved ts ${n.ts(ts)}, but no majority has confirmed it as leader of Region ${region} with that range`,
   ),
   when(
     ['resolved-ts-progress.never-told'],
     ([, region, store, us]) =>
-      `Region ${region} has been gone from store ${store} for ${formatDuration(us)}, and the capture still waits for it there`,
+      () =>
+        `Region ${region} has been gone from store ${store} for ${formatDuration(us)}, and the capture still waits for it there`,
   ),
   when(
     ['resolved-ts-progress.dead-lock'],
     ([, region, startTs, key, , us]) =>
-      `The lock of ${n.txn(startTs)} on ${n.key(key)} expired ${formatDuration(us)} ago, and still holds back the resolved ts of Region ${region}`,
+      (n) =>
+        `The lock of ${n.txn(startTs)} on ${n.key(key)} expired ${formatDuration(us)} ago, and still holds back the resolved ts of Region ${region}`,
   ),
   when(
     ['snapshot-cut.not-sent'],
     ([, , , , resolved, key, ts]) =>
-      `The resolved ts is at ${n.ts(resolved)}, but ${n.key(key)} of ${n.ts(ts)} was never sent`,
+      (n) =>
+        `The resolved ts is at ${n.ts(resolved)}, but ${n.key(key)} of ${n.ts(ts)} was never sent`,
   ),
   when(
     ['snapshot-cut.out-of-order'],
     ([, , , , key, ts, skipped, skippedTs]) =>
-      `${n.key(key)} of ${n.ts(ts)} is sent, but the earlier ${skipped} of ${n.ts(skippedTs)} was skipped`,
+      (n) =>
+        `${n.key(key)} of ${n.ts(ts)} is sent, but the earlier ${skipped} of ${n.ts(skippedTs)} was skipped`,
   ),
   when(
     ['checkpoint-soundness.lacks'],
     ([, , checkpoint, key, ts]) =>
-      `The checkpoint is at ${n.ts(checkpoint)}, but the downstream cluster lacks the change of ${n.key(key)} from ${n.ts(ts)}`,
+      (n) =>
+        `The checkpoint is at ${n.ts(checkpoint)}, but the downstream cluster lacks the change of ${n.key(key)} from ${n.ts(ts)}`,
   ),
   when(
     ['downstream-equality.differs'],
-    ([, , , , , , [, key]]) => `Replication has ended, and ${n.key(key)} differs between the two clusters`,
+    ([, , , , , , [, key]]) =>
+      (n) =>
+        `Replication has ended, and ${n.key(key)} differs between the two clusters`,
   ),
   when(
     ['single-writer.former-holder'],
     ([, former, key, , , holder]) =>
-      `${former} writes ${n.key(key)} while ${holder} replicates the same range`,
+      (n) =>
+        `${former} writes ${n.key(key)} while ${holder} replicates the same range`,
   ),
   when(
     ['snapshot-isolation.lost-update'],
     ([, key, startTs, , otherTs]) =>
-      `${n.txn(startTs)} overwrites ${n.key(key)} without having seen the update of ${n.txn(otherTs)}`,
+      (n) =>
+        `${n.txn(startTs)} overwrites ${n.key(key)} without having seen the update of ${n.txn(otherTs)}`,
   ),
   when(
     ['snapshot-isolation.wrong-version'],
     ([, , key, readTs, found, right, ts]) =>
-      `The read of ${n.key(key)} as of ${n.ts(readTs)} finds ${n.value(found)}, and misses ${n.value(right)} of ${n.ts(ts)}`,
+      (n) =>
+        `The read of ${n.key(key)} as of ${n.ts(readTs)} finds ${n.value(found)}, and misses ${n.value(right)} of ${n.ts(ts)}`,
   ),
   when(
     ['snapshot-isolation.past-changed'],
     ([, key, ts, , readTs]) =>
-      `${n.key(key)} is committed at ${n.ts(ts)}, so the read as of ${n.ts(readTs)} should have seen it, and did not`,
+      (n) =>
+        `${n.key(key)} is committed at ${n.ts(ts)}, so the read as of ${n.ts(readTs)} should have seen it, and did not`,
   ),
   when(
     ['txn-atomicity.half'],
     ([, , startTs, committed, , rolledBack]) =>
-      `${n.txn(startTs)} is committed on ${committed}, and rolled back on ${rolledBack}`,
+      (n) =>
+        `${n.txn(startTs)} is committed on ${committed}, and rolled back on ${rolledBack}`,
   ),
   when(
     ['txn-atomicity.carried-in-part'],
     ([, , key, , missing]) =>
-      `The downstream cluster has a transaction’s ${n.key(key)}, but not its ${missing}`,
+      (n) =>
+        `The downstream cluster has a transaction’s ${n.key(key)}, but not its ${missing}`,
   ),
-  when(['bank-sum.other-sum'], ([, , , , sum, , , right]) => `The accounts add up to ${sum}, not ${right}`),
+  when(
+    ['bank-sum.other-sum'],
+    ([, , , , sum, , , right]) =>
+      () =>
+        `The accounts add up to ${sum}, not ${right}`,
+  ),
   when(
     ['old-value.wrong'],
     ([, , key, , sent, right]) =>
-      `The change of ${n.key(key)} is sent with the old value ${n.value(sent)}, but it replaced ${n.value(right)}`,
+      (n) =>
+        `The change of ${n.key(key)} is sent with the old value ${n.value(sent)}, but it replaced ${n.value(right)}`,
   ),
   when(
     ['deadlock-ends.lasts'],
     ([, startTs, , holderTs, , us]) =>
-      `${n.txn(startTs)} waits for ${n.txn(holderTs)} in a cycle, which nobody has broken in ${formatDuration(us)}`,
+      (n) =>
+        `${n.txn(startTs)} waits for ${n.txn(holderTs)} in a cycle, which nobody has broken in ${formatDuration(us)}`,
   ),
   when(
     ['lock-exclusive.taken'],
     ([, , key, startTs, holderTs]) =>
-      `${n.txn(startTs)} gets the lock on ${n.key(key)}, which ${n.txn(holderTs)} has not released`,
+      (n) =>
+        `${n.txn(startTs)} gets the lock on ${n.key(key)}, which ${n.txn(holderTs)} has not released`,
   ),
   when(
     ['election-safety.other-leader'],
     ([, , store, , term, , elected]) =>
-      `Store ${store} follows another leader in term ${term} than store ${elected}, which was elected`,
+      () =>
+        `Store ${store} follows another leader in term ${term} than store ${elected}, which was elected`,
   ),
   when(
     ['stream-content.differs'],
     ([, , view, epoch]) =>
-      `At epoch ${epoch}, the rows of the view “${view}” are not those that TiKV had at its position in the changefeed`,
+      () =>
+        `At epoch ${epoch}, the rows of the view “${view}” are not those that TiKV had at its position in the changefeed`,
   ),
   when(
     ['stream-epoch-order.not-next'],
     ([, , view, epoch, base]) =>
-      `The view “${view}” publishes epoch ${epoch}, but goes on computing from epoch ${base}`,
+      () =>
+        `The view “${view}” publishes epoch ${epoch}, but goes on computing from epoch ${base}`,
   ),
   when(
     ['stream-alignment.took'],
     ([, , view, epoch]) =>
-      `The view “${view}” mixes later rows into epoch ${epoch}, while its other input has not delivered that barrier`,
+      () =>
+        `The view “${view}” mixes later rows into epoch ${epoch}, while its other input has not delivered that barrier`,
   ),
   when(
     ['stream-one-epoch.differs'],
     ([, , view, epoch, table, other]) =>
-      `The view “${view}” restarts with the rows of epoch ${epoch}, but with the ${table} of epoch ${other}`,
+      () =>
+        `The view “${view}” restarts with the rows of epoch ${epoch}, but with the ${table} of epoch ${other}`,
   ),
   when(
     ['stream-upstream-first.ahead'],
     ([, , view, epoch, upstream, other]) =>
-      `The view “${view}” is at epoch ${epoch}, while “${upstream}”, which it reads, is at ${other}`,
+      () =>
+        `The view “${view}” is at epoch ${epoch}, while “${upstream}”, which it reads, is at ${other}`,
   ),
   when(
     ['stream-log-kept.truncated'],
     ([, , view, epoch, reader, other]) =>
-      `The log of “${view}” is gone up to epoch ${epoch}, but the view “${reader}” has committed only ${other}`,
+      () =>
+        `The log of “${view}” is gone up to epoch ${epoch}, but the view “${reader}” has committed only ${other}`,
   ),
   when(
     ['target-contents.differs'],
-    ([, , target, wrong, all]) => `${target} has ${wrong} of ${all} rows wrong or missing`,
+    ([, , target, wrong, all]) =>
+      () =>
+        `${target} has ${wrong} of ${all} rows wrong or missing`,
   ),
   when(
     ['ddl-once.piled-up'],
     ([, , verb, , , target, times]) =>
-      `After a timeout, ${verb} is queued ${times} times in ${target}, which will run each`,
+      () =>
+        `After a timeout, ${verb} is queued ${times} times in ${target}, which will run each`,
   ),
   when(
     ['merge-completeness.late-write'],
     ([, region, key, , index, frozen]) =>
-      `A write of ${n.key(key)} takes effect at log entry ${index}, although Region ${region} was frozen at ${frozen}`,
+      (n) =>
+        `A write of ${n.key(key)} takes effect at log entry ${index}, although Region ${region} was frozen at ${frozen}`,
   ),
 ];

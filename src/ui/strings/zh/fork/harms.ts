@@ -2,159 +2,209 @@ import { formatDuration } from '../../../../model/time.ts';
 import { when, type Case } from '../../../../model/words/violations/cases.ts';
 import type { Names } from '../../fork-words.ts';
 
-export const harms = (n: Names): readonly Case<string>[] => [
+export const harms: readonly Case<(names: Names) => string>[] = [
   when(
     ['linearizability.read'],
-    ([, key, , value]) => `对 ${n.key(key)} 的读取得到 ${n.value(value)}，而这不是它最新的写入`,
+    ([, key, , value]) =>
+      (n) =>
+        `对 ${n.key(key)} 的读取得到 ${n.value(value)}，而这不是它最新的写入`,
   ),
   when(
     ['read-your-writes.older'],
     ([, key, , found, acked]) =>
-      `对 ${n.key(key)} 的读取得到 ${n.value(found)}，尽管 ${n.value(acked)} 在它开始之前已被确认`,
+      (n) =>
+        `对 ${n.key(key)} 的读取得到 ${n.value(found)}，尽管 ${n.value(acked)} 在它开始之前已被确认`,
   ),
-  when(['linearizability.swapped'], ([, key]) => `对 ${n.key(key)} 的交换基于一个已被替换的值而成功`),
+  when(
+    ['linearizability.swapped'],
+    ([, key]) =>
+      (n) =>
+        `对 ${n.key(key)} 的交换基于一个已被替换的值而成功`,
+  ),
   when(
     ['linearizability.not-swapped'],
     ([, key, wanted, found]) =>
-      `把 ${n.key(key)} 交换为 ${n.value(wanted)} 的请求被告知失败，因为该 key 的值是 ${n.value(found)}`,
+      (n) =>
+        `把 ${n.key(key)} 交换为 ${n.value(wanted)} 的请求被告知失败，因为该 key 的值是 ${n.value(found)}`,
   ),
   when(
     ['provider-order.went-back'],
     ([, store, ts, [, floor]]) =>
-      `Store ${store} 使用了时间戳 ${n.ts(ts)}，尽管它本应丢弃 ${n.ts(floor)} 及之前的所有时间戳`,
+      (n) =>
+        `Store ${store} 使用了时间戳 ${n.ts(ts)}，尽管它本应丢弃 ${n.ts(floor)} 及之前的所有时间戳`,
   ),
   when(
     ['resolved-ts-safety.late-write'],
     ([, , key, ts, , , resolved]) =>
-      `在承诺 ${n.ts(resolved)} 及之前不再有写入之后，${n.key(key)} 在 ${n.ts(ts)} 的写入生效了`,
+      (n) =>
+        `在承诺 ${n.ts(resolved)} 及之前不再有写入之后，${n.key(key)} 在 ${n.ts(ts)} 的写入生效了`,
   ),
   when(
     ['resolved-ts-safety.sent'],
     ([, , , key, ts, , state]) =>
-      `${n.key(key)} 在 ${n.ts(ts)} 的变更${state[0] === 'subscription.resolved' ? `在承诺 ${n.ts(state[1])} 及之前不再有变更之后才发出` : '被发给了一个未开启的订阅'}`,
+      (n) =>
+        `${n.key(key)} 在 ${n.ts(ts)} 的变更${state[0] === 'subscription.resolved' ? `在承诺 ${n.ts(state[1])} 及之前不再有变更之后才发出` : '被发给了一个未开启的订阅'}`,
   ),
   when(
     ['resolved-ts-quorum.no-majority'],
     ([, region, store, ts]) =>
-      `Store ${store} 发布了 resolved ts ${n.ts(ts)}，但没有多数派确认它是该范围的 Region ${region} 的 leader`,
+      (n) =>
+        `Store ${store} 发布了 resolved ts ${n.ts(ts)}，但没有多数派确认它是该范围的 Region ${region} 的 leader`,
   ),
   when(
     ['resolved-ts-progress.never-told'],
     ([, region, store, us]) =>
-      `Region ${region} 已离开 store ${store} ${formatDuration(us)}，capture 却仍在那里等它`,
+      () =>
+        `Region ${region} 已离开 store ${store} ${formatDuration(us)}，capture 却仍在那里等它`,
   ),
   when(
     ['resolved-ts-progress.dead-lock'],
     ([, region, startTs, key, , us]) =>
-      `${n.txn(startTs)} 在 ${n.key(key)} 上的锁已过期 ${formatDuration(us)}，却仍挡着 Region ${region} 的 resolved ts`,
+      (n) =>
+        `${n.txn(startTs)} 在 ${n.key(key)} 上的锁已过期 ${formatDuration(us)}，却仍挡着 Region ${region} 的 resolved ts`,
   ),
   when(
     ['snapshot-cut.not-sent'],
     ([, , , , resolved, key, ts]) =>
-      `resolved ts 已到 ${n.ts(resolved)}，但 ${n.key(key)} 在 ${n.ts(ts)} 的变更从未发出`,
+      (n) =>
+        `resolved ts 已到 ${n.ts(resolved)}，但 ${n.key(key)} 在 ${n.ts(ts)} 的变更从未发出`,
   ),
   when(
     ['snapshot-cut.out-of-order'],
     ([, , , , key, ts, skipped, skippedTs]) =>
-      `${n.key(key)} 在 ${n.ts(ts)} 的变更已发出，但更早的 ${skipped}（${n.ts(skippedTs)}）被跳过了`,
+      (n) =>
+        `${n.key(key)} 在 ${n.ts(ts)} 的变更已发出，但更早的 ${skipped}（${n.ts(skippedTs)}）被跳过了`,
   ),
   when(
     ['checkpoint-soundness.lacks'],
     ([, , checkpoint, key, ts]) =>
-      `checkpoint 已到 ${n.ts(checkpoint)}，但下游集群看不到 ${n.key(key)} 在 ${n.ts(ts)} 的变更`,
+      (n) =>
+        `checkpoint 已到 ${n.ts(checkpoint)}，但下游集群看不到 ${n.key(key)} 在 ${n.ts(ts)} 的变更`,
   ),
   when(
     ['downstream-equality.differs'],
-    ([, , , , , , [, key]]) => `同步已经结束，而 ${n.key(key)} 在两个集群中不一致`,
+    ([, , , , , , [, key]]) =>
+      (n) =>
+        `同步已经结束，而 ${n.key(key)} 在两个集群中不一致`,
   ),
   when(
     ['single-writer.former-holder'],
-    ([, former, key, , , holder]) => `${former} 写入了 ${n.key(key)}，而 ${holder} 也在同步同一范围`,
+    ([, former, key, , , holder]) =>
+      (n) =>
+        `${former} 写入了 ${n.key(key)}，而 ${holder} 也在同步同一范围`,
   ),
   when(
     ['snapshot-isolation.lost-update'],
     ([, key, startTs, , otherTs]) =>
-      `${n.txn(startTs)} 没有看到 ${n.txn(otherTs)} 的更新就覆盖了 ${n.key(key)}`,
+      (n) =>
+        `${n.txn(startTs)} 没有看到 ${n.txn(otherTs)} 的更新就覆盖了 ${n.key(key)}`,
   ),
   when(
     ['snapshot-isolation.wrong-version'],
     ([, , key, readTs, found, right, ts]) =>
-      `按 ${n.ts(readTs)} 读取 ${n.key(key)} 得到 ${n.value(found)}，漏掉了 ${n.ts(ts)} 的 ${n.value(right)}`,
+      (n) =>
+        `按 ${n.ts(readTs)} 读取 ${n.key(key)} 得到 ${n.value(found)}，漏掉了 ${n.ts(ts)} 的 ${n.value(right)}`,
   ),
   when(
     ['snapshot-isolation.past-changed'],
     ([, key, ts, , readTs]) =>
-      `${n.key(key)} 在 ${n.ts(ts)} 提交，按 ${n.ts(readTs)} 的读取本应看到它，却没有`,
+      (n) =>
+        `${n.key(key)} 在 ${n.ts(ts)} 提交，按 ${n.ts(readTs)} 的读取本应看到它，却没有`,
   ),
   when(
     ['txn-atomicity.half'],
     ([, , startTs, committed, , rolledBack]) =>
-      `${n.txn(startTs)} 在 ${committed} 上已提交，在 ${rolledBack} 上却被回滚`,
+      (n) =>
+        `${n.txn(startTs)} 在 ${committed} 上已提交，在 ${rolledBack} 上却被回滚`,
   ),
   when(
     ['txn-atomicity.carried-in-part'],
-    ([, , key, , missing]) => `下游集群有某个事务的 ${n.key(key)}，却没有它的 ${missing}`,
+    ([, , key, , missing]) =>
+      (n) =>
+        `下游集群有某个事务的 ${n.key(key)}，却没有它的 ${missing}`,
   ),
-  when(['bank-sum.other-sum'], ([, , , , sum, , , right]) => `各账户之和为 ${sum}，而不是 ${right}`),
+  when(
+    ['bank-sum.other-sum'],
+    ([, , , , sum, , , right]) =>
+      () =>
+        `各账户之和为 ${sum}，而不是 ${right}`,
+  ),
   when(
     ['old-value.wrong'],
     ([, , key, , sent, right]) =>
-      `${n.key(key)} 的变更所带的旧值是 ${n.value(sent)}，而它替换的其实是 ${n.value(right)}`,
+      (n) =>
+        `${n.key(key)} 的变更所带的旧值是 ${n.value(sent)}，而它替换的其实是 ${n.value(right)}`,
   ),
   when(
     ['deadlock-ends.lasts'],
     ([, startTs, , holderTs, , us]) =>
-      `${n.txn(startTs)} 与 ${n.txn(holderTs)} 陷入循环等待，${formatDuration(us)} 过去仍无人打破`,
+      (n) =>
+        `${n.txn(startTs)} 与 ${n.txn(holderTs)} 陷入循环等待，${formatDuration(us)} 过去仍无人打破`,
   ),
   when(
     ['lock-exclusive.taken'],
     ([, , key, startTs, holderTs]) =>
-      `${n.txn(startTs)} 得到了 ${n.key(key)} 的锁，而 ${n.txn(holderTs)} 并未释放它`,
+      (n) =>
+        `${n.txn(startTs)} 得到了 ${n.key(key)} 的锁，而 ${n.txn(holderTs)} 并未释放它`,
   ),
   when(
     ['election-safety.other-leader'],
     ([, , store, , term, , elected]) =>
-      `Store ${store} 在 term ${term} 跟随的 leader 不是当选的 store ${elected}`,
+      () =>
+        `Store ${store} 在 term ${term} 跟随的 leader 不是当选的 store ${elected}`,
   ),
   when(
     ['stream-content.differs'],
-    ([, , view, epoch]) => `在 epoch ${epoch}，“${view}” 的行与 TiKV 在对应 changefeed 位置上的不一致`,
+    ([, , view, epoch]) =>
+      () =>
+        `在 epoch ${epoch}，“${view}” 的行与 TiKV 在对应 changefeed 位置上的不一致`,
   ),
   when(
     ['stream-epoch-order.not-next'],
-    ([, , view, epoch, base]) => `视图 “${view}” 发布了 epoch ${epoch}，却从 epoch ${base} 继续计算`,
+    ([, , view, epoch, base]) =>
+      () =>
+        `视图 “${view}” 发布了 epoch ${epoch}，却从 epoch ${base} 继续计算`,
   ),
   when(
     ['stream-alignment.took'],
-    ([, , view, epoch]) => `视图 “${view}” 的另一个输入尚未送达 barrier，它就把更晚的行混入了 epoch ${epoch}`,
+    ([, , view, epoch]) =>
+      () =>
+        `视图 “${view}” 的另一个输入尚未送达 barrier，它就把更晚的行混入了 epoch ${epoch}`,
   ),
   when(
     ['stream-one-epoch.differs'],
     ([, , view, epoch, table, other]) =>
-      `视图 “${view}” 重启时，行数据属于 epoch ${epoch}，${table} 却属于 epoch ${other}`,
+      () =>
+        `视图 “${view}” 重启时，行数据属于 epoch ${epoch}，${table} 却属于 epoch ${other}`,
   ),
   when(
     ['stream-upstream-first.ahead'],
     ([, , view, epoch, upstream, other]) =>
-      `视图 “${view}” 已到 epoch ${epoch}，而它所读取的 “${upstream}” 还在 ${other}`,
+      () =>
+        `视图 “${view}” 已到 epoch ${epoch}，而它所读取的 “${upstream}” 还在 ${other}`,
   ),
   when(
     ['stream-log-kept.truncated'],
     ([, , view, epoch, reader, other]) =>
-      `“${view}” 的日志已截断到 epoch ${epoch}，而视图 “${reader}” 只提交到 ${other}`,
+      () =>
+        `“${view}” 的日志已截断到 epoch ${epoch}，而视图 “${reader}” 只提交到 ${other}`,
   ),
   when(
     ['target-contents.differs'],
-    ([, , target, wrong, all]) => `${target} 的 ${all} 行中有 ${wrong} 行错误或缺失`,
+    ([, , target, wrong, all]) =>
+      () =>
+        `${target} 的 ${all} 行中有 ${wrong} 行错误或缺失`,
   ),
   when(
     ['ddl-once.piled-up'],
     ([, , verb, , , target, times]) =>
-      `超时之后，${verb} 在 ${target} 中排队了 ${times} 次，每一次都会被执行`,
+      () =>
+        `超时之后，${verb} 在 ${target} 中排队了 ${times} 次，每一次都会被执行`,
   ),
   when(
     ['merge-completeness.late-write'],
     ([, region, key, , index, frozen]) =>
-      `对 ${n.key(key)} 的写入在第 ${index} 条日志生效，尽管 Region ${region} 已在第 ${frozen} 条冻结`,
+      (n) =>
+        `对 ${n.key(key)} 的写入在第 ${index} 条日志生效，尽管 Region ${region} 已在第 ${frozen} 条冻结`,
   ),
 ];
