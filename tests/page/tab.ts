@@ -54,6 +54,7 @@ function browserAt(link: string) {
 export async function openTab(link: string, initial: Partial<UiState> = {}) {
   // The page is on no published site.
   vi.stubGlobal('document', { querySelector: () => null });
+  vi.stubGlobal('navigator', { hardwareConcurrency: 1 });
   let now = 0;
   let onFrame: (() => void) | null = null;
   const [store, engine, browser] = [createUiStore(initial), startEngine(), browserAt(link)];

@@ -106,7 +106,7 @@ async function seenIn({ state, engine }: TestTab) {
 }
 
 const STARTS = ['#/design/rawkv-cdc/3', '#/h5-merge-without-flush?look=lesson', '#/one-write?t=0.5s'];
-const SEEDS = Array.from({ length: TEST_ALL ? 12 : 2 }, (_, i) => i + 1);
+const SEEDS = Array.from({ length: TEST_ALL ? 12 : 1 }, (_, i) => i + 1);
 const ACTS_PER_WALK = 14;
 
 test.each(STARTS.flatMap((start) => SEEDS.map((seed) => [start, seed] as const)))(
