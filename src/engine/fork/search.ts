@@ -1,4 +1,4 @@
-import { must } from '../../base/assert.ts';
+import { AssertionError, must } from '../../base/assert.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { Recording, type Consultation } from './recording.ts';
@@ -47,7 +47,13 @@ export function* findStep(
   let left = 0.6;
   function* isSaved(trial: Trial, until: SimTime): Work<boolean> {
     left *= 0.85;
-    while (!trial.violates(checks) && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
+    try {
+      while (!trial.violates(checks) && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
+    } catch (error) {
+      // A server may assert what its rule ensures, and find state from before the switch. That confirms no step.
+      if (error instanceof AssertionError && trial.onFrom > 0) return false;
+      throw error;
+    }
     return !trial.violates(checks);
   }
   const forkAt = ({ step }: Consultation) =>

@@ -35,7 +35,7 @@ export class Trial {
     readonly run: Run,
     private readonly judges: Judges,
     private readonly live: Switch,
-    private readonly onFrom: number,
+    readonly onFrom: number,
     public steps: number,
   ) {
     run.witness = {

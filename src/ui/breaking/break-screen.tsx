@@ -46,11 +46,11 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   const fork = typeof search === 'number' ? null : search;
   useReady(id, both === null ? !('share' in state) : fork !== null);
   const { share, again } = usePlayed(halves);
-  const open = useUi((all) => all.scenario);
+  const open = useUi((all) => (rule !== null && isAbout(all, rule) ? all.scenario : null));
   const ownCaption = useUi((all) => all.ownCaption);
   const venue = useVenue();
   if (rule === null) return null;
-  const story = isAbout(open, rule) ? open : libraryDoc(rule.story);
+  const story = open ?? libraryDoc(rule.story);
   const leave = () => showBroken(page.store, null);
   const stepAt = fork?.cards.find(({ isStep }) => isStep)?.at;
   // The broken run gets an entry in the history, so that Back returns here, and to the visitor's own run.
@@ -59,7 +59,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
     const { scenario, damage } = both;
     const kept = keptFor(scenario, page.store.getState());
     await page.openDocument(scenario, { ...kept, at: at ?? damage.at, selection: null });
-    page.store.setState({ ruleLeft: id });
+    if (page.store.getState().scenario === scenario) page.store.setState({ ruleLeft: id });
   };
 
   return (

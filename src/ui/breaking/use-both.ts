@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'react';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { withBatchEnd } from '../state/continuation.ts';
 import { runBoth } from './run-both.ts';
@@ -9,6 +8,7 @@ import { usePage } from '../state/context.ts';
 import { tell } from '../strings/index.ts';
 import { samePlain } from '../../base/same.ts';
 import { withAndWithout } from '../../scenario/rules/with-and-without.ts';
+import type { UiState } from '../state/store.ts';
 
 export type BothState =
   { readonly share: number } | { readonly both: Both | null } | { readonly error: string };
@@ -16,10 +16,13 @@ export type BothState =
 /** Coming back from a card computes nothing again. */
 let last: { readonly key: unknown; readonly both: Both | null } | null = null;
 
-/** The rule's story, or a run without the rule. A rule that has no story takes any run. */
-export function isAbout(scenario: ScenarioDoc | null, rule: RuleSpec): boolean {
+/** Whether the open run is the rule's story, or a run without the rule. A rule that has no story takes any run. */
+export function isAbout({ scenario, ruleLeft, huntLeft }: UiState, rule: RuleSpec): boolean {
+  if (scenario === null) return false;
+  // No run lists a rule that is off by default, so the screen that has opened the run tells.
+  const hunted = huntLeft !== null && 'rule' in huntLeft ? huntLeft.rule : null;
   return (
-    scenario !== null && ([scenario.id, ''].includes(rule.story) || scenario.rules.off.includes(rule.id))
+    [scenario.id, ''].includes(rule.story) || [...scenario.rules.off, ruleLeft, hunted].includes(rule.id)
   );
 }
 
@@ -32,10 +35,10 @@ export function useBoth(rule: RuleSpec | null): BothState {
     const work = new AbortController();
     const { signal } = work;
     const compute = async () => {
-      const { scenario: open, screen } = page.store.getState();
+      const ui = page.store.getState();
       // A lesson uses the unchanged story, because the reader's commands may have removed the harm.
       const here =
-        isAbout(open, rule) && screen.kind === 'break' ? withBatchEnd(await page.engine.document()) : null;
+        isAbout(ui, rule) && ui.screen.kind === 'break' ? withBatchEnd(await page.engine.document()) : null;
       const scenario = here ?? libraryDoc(rule.story);
       if (scenario === null || signal.aborted) return;
       const key = [rule.id, withAndWithout(rule, scenario)];

@@ -13,12 +13,6 @@ export type Claim =
   | { readonly is: 'checkpoint'; readonly changefeed: ChangefeedId }
   | { readonly is: 'point'; readonly ts: Ts };
 
-/** A key in both clusters. `ts` and `at` are those of the version that is owed, or of the one that should not be there. */
-export interface ComparedKey extends KeyRow {
-  readonly ts: Ts;
-  readonly at: SimTime;
-}
-
 type Write = EventOf<'raw.proposed' | 'txn.commit-proposed'> & { readonly at: SimTime };
 
 /** The proposed writes, without those that a later leader has overwritten in the log. */
@@ -52,7 +46,7 @@ function newest(writes: readonly Write[], cluster: Write['cluster'], upTo: Ts): 
 }
 
 /** The timestamps at which the claim reads upstream and the second cluster. */
-export function boundsOf(claim: Claim, records: readonly TraceRecord[], now: SimTime): readonly [Ts, Ts] {
+function boundsOf(claim: Claim, records: readonly TraceRecord[], now: SimTime): readonly [Ts, Ts] {
   if (claim.is === 'at-rest') return [TS_MAX, TS_MAX];
   let bounds: readonly [Ts, Ts] = [TS_ZERO, TS_MAX];
   for (const { at, event } of records) {
@@ -68,11 +62,11 @@ export function boundsOf(claim: Claim, records: readonly TraceRecord[], now: Sim
 }
 
 /** Every key that the claim covers, in key order. */
-export function keysAt(claim: Claim, records: readonly TraceRecord[], now: SimTime): ComparedKey[] {
+export function keysAt(claim: Claim, records: readonly TraceRecord[], now: SimTime): KeyRow[] {
   const writes = writesOf(records, now);
   const [upTo, asOf] = boundsOf(claim, records, now);
   const [here, there] = [newest(writes, 'upstream', upTo), newest(writes, 'recovery', asOf)];
-  return [...new Set([...here.keys(), ...there.keys()])].sort().flatMap((key): ComparedKey[] => {
+  return [...new Set([...here.keys(), ...there.keys()])].sort().flatMap((key): KeyRow[] => {
     const [owed, copy] = [here.get(key), there.get(key)];
     const version = owed ?? copy;
     // The second cluster has rows of its own, such as the table of syncpoints.
@@ -83,20 +77,11 @@ export function keysAt(claim: Claim, records: readonly TraceRecord[], now: SimTi
     const told = isAhead ? found : (owed?.value ?? null);
     const present = told === null ? 'extra' : 'stale';
     const wrong = found === null ? 'missing' : present;
-    return [
-      {
-        key,
-        told,
-        found,
-        status: told === found ? 'equal' : wrong,
-        ts: owed?.ts ?? version.sourceTs,
-        at: version.at,
-      },
-    ];
+    return [{ key, told, found, status: told === found ? 'equal' : wrong }];
   });
 }
 
-export function rowsReceipt(claim: Claim, all: readonly ComparedKey[], keys: readonly string[]): RowsReceipt {
+export function rowsReceipt(claim: Claim, all: readonly KeyRow[], keys: readonly string[]): RowsReceipt {
   const differing = all.filter(({ status }) => status !== 'equal').length;
   const rows = keys.map((key): KeyRow => {
     const row = all.find((each) => each.key === key);

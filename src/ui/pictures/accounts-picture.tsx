@@ -9,7 +9,7 @@ import { refTo } from '../base/refs.ts';
 import { nameOf } from './drawing.tsx';
 
 /** More cards than these do not fit beside the sum. */
-export const CARDS_MAX = 2;
+const CARDS_MAX = 2;
 /** So many bars have room for their figures. */
 const FIGURES_MAX = 14;
 

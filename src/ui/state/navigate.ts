@@ -38,7 +38,7 @@ export async function huntHere({ store, engine }: Pick<Page, 'store' | 'engine'>
   openHunt(store, { scenario: withBatchEnd(await engine.document()) });
 }
 
-/** Shows a story without `rule` beside the whole one; null returns to the run. */
+/** Shows what breaks without `rule`; null returns to the run. */
 export function showBroken(store: UiStore, rule: string | null): void {
   store.setState(({ screen }) => ({ screen: withBrokenRule(screen, rule) }));
 }

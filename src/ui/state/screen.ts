@@ -20,7 +20,7 @@ export type Screen =
   | { readonly kind: 'run' }
   /** The list of lessons and stories, with nothing behind it. */
   | { readonly kind: 'course' }
-  /** A rule's story with the rule and without it, side by side. */
+  /** What breaks without a rule, and why. */
   | { readonly kind: 'break'; readonly rule: string }
   /** A step of the course. */
   | (PathPlace & { readonly kind: 'path'; readonly brokenRule: string | null })
