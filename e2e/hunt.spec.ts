@@ -188,7 +188,7 @@ test('a hunt without a find leads to the known failure of its rule, and back', a
   await button(page, 'Stop').click();
   await expect(page.locator('[data-caption]')).toContainText('is known to fail');
   await button(page, 'Watch its story fail').click();
-  await expect(page.locator('[data-side=broken]')).toBeVisible();
+  await expect(page.locator('.fork-card[data-role=step]')).toBeVisible();
   await button(page, 'Back to the hunt').click();
   await expect(button(page, 'Watch its story fail')).toBeVisible();
 });

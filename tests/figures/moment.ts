@@ -27,10 +27,13 @@ import { quickButtons } from '../offers.ts';
 
 /** A cheap story has at most this many events in its first ten seconds. */
 const EVENTS_MAX = 33_000;
+/** Hibernating Regions cause few events, but take over a minute once PD balances them. */
+const REGIONS_MAX = 500;
 
 const CHEAP = libraryList()
   .map(({ id }) => storyOf(id))
-  .filter((story) => !isImported(story) && readGolden(story.id).events <= EVENTS_MAX);
+  .filter((story) => !isImported(story) && readGolden(story.id).events <= EVENTS_MAX)
+  .filter(({ cluster }) => cluster.splitKeys.length < REGIONS_MAX);
 const PATHS = DESIGN_IDS.flatMap((design) => stepsOf(design).map((place) => must(stepRun(place), 'a step')));
 /** The first screen is drawn as often as all the paths. */
 const STORIES = [...CHEAP, ...PATHS, ...PATHS.map(() => storyOf('a-store-dies'))];

@@ -19,8 +19,10 @@ import { brokenPromises, wrongSteps } from './steps.ts';
 
 /** `MOMENTS=500 npx vitest run tests/figures/moments.test.ts` draws more. */
 const DRAWN = Array.from({ length: Number(env['MOMENTS'] ?? 28) }, (_, i) => i + 1);
-/** Verbs that were refused, and the steps of a cancelled transfer. */
+/** A reverse changefeed, a recovery into a dead store, verbs that were refused, and the steps of a cancelled transfer. */
 const ONCE_FAILED = new Map([
+  [24, 'both-directions'],
+  [26, 'dr-undo'],
   [31, 'merge-meets-transfer'],
   [65, 'ckpt-global-vs-partial'],
   [201, 'fr-vs-leader'],

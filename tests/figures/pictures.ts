@@ -55,7 +55,8 @@ function wrongSorter(
   { process, watermark, lines, linesTotal, depth, streams }: SorterView,
   events: readonly TraceEvent[],
 ) {
-  const upstream = writesIn(events, 'upstream');
+  // The second cluster's capture replicates the other way.
+  const upstream = writesIn(events, process?.startsWith('r-') ? 'recovery' : 'upstream');
   const pulled = events
     .filter((event) => event.kind === 'puller.resolved')
     .filter(({ capture }) => processOfCapture(capture) === process);
