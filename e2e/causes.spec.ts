@@ -138,3 +138,17 @@ test('an unapplied merge opens the Log and cuts the lane, until the stores go on
   await seek(page, '5s');
   await expect(page.locator('[data-subscription], [data-unapplied]')).toHaveCount(0);
 });
+
+test('messages wait behind a cut, and after a long one the links are seen to reconnect', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '0.1s');
+  expect(await act(page, 'fault id=cut fault=partition-az az=az-2')).toBe('');
+  await seek(page, '0.4s');
+  await expect(page.locator('.stage').getByText(/\d+ messages wait/)).toBeVisible();
+  await seek(page, '3.45s');
+  expect(await act(page, 'heal id=cut')).toBe('');
+  await seek(page, '3.451s');
+  const notes = page.locator('.stage').getByText('reconnecting', { exact: true });
+  await expect(notes.first()).toBeVisible();
+  await seek(page, '3.8s');
+  await expect(notes).toHaveCount(0);
+});
