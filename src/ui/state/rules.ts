@@ -1,5 +1,5 @@
 import { isStoryId } from '../../scenario/library/catalogue.ts';
-import { BREAKABLE_RULES, GUARDED_RULES } from '../../scenario/rules/index.ts';
+import { BREAKABLE_RULES, GUARDED_RULES, holds } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import type { UiState } from './store.ts';
 
@@ -19,7 +19,15 @@ export function ruleFor({
   const switched = rules.off.find(
     (id) => original?.rules.off.includes(id) === false || !isStoryId(story) || ruleById(id)?.story === story,
   );
-  return ruleById(ruleLeft ?? switched ?? '') ?? ruleOf(story);
+  return ruleById(ruleToReturnTo({ scenario, ruleLeft }) ?? switched ?? '') ?? ruleOf(story);
+}
+
+/** The rule whose cards have opened this run, unless the visitor has switched it back on since. */
+export function ruleToReturnTo({
+  scenario,
+  ruleLeft,
+}: Pick<UiState, 'scenario' | 'ruleLeft'>): string | null {
+  return scenario === null || ruleLeft === null || holds(scenario.rules, ruleLeft) ? null : ruleLeft;
 }
 
 /** A rule that a check guards. One without a story is broken in the open run. */

@@ -1,5 +1,5 @@
 import { openHunt, showBroken } from '../state/navigate.ts';
-import { ruleFor } from '../state/rules.ts';
+import { ruleFor, ruleToReturnTo } from '../state/rules.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
@@ -11,7 +11,7 @@ export function BreakOffer({ isWanted }: { isWanted: boolean }) {
   const { store } = usePage();
   const { rule, isOver, isBack } = useUi(({ scenario, original, ruleLeft, commands, shownAt, shown }) => ({
     rule: ruleFor({ scenario, original, ruleLeft })?.id ?? null,
-    isBack: ruleLeft !== null,
+    isBack: ruleToReturnTo({ scenario, ruleLeft }) !== null,
     isOver: shown?.run !== 'running' || !commands.some(({ at }) => at > shownAt),
   }));
   if (rule === null || !(isWanted || isBack)) return null;

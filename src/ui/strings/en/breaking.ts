@@ -5,7 +5,7 @@ export const breaking = {
     screen: 'With the rule and without it',
     noRule:
       'This story is not about a single rule. For those that are, look in the gallery under Timestamps, Regions or Capture.',
-    working: 'Both runs are being computed …',
+    working: 'Looking for what breaks without the rule …',
     held: (seconds: string) =>
       `Nothing broke: with what was done here, the run holds until ${seconds} s without the rule, too.`,
     failed: (why: string) => `The runs could not be compared: ${why}`,

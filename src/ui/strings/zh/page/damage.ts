@@ -47,10 +47,7 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(['provider-order.went-back'], (says) => `关闭规则后，store ${says[1]} 给写入分配了[[|旧时间戳]]。`),
   when(['write-availability.refused'], () => '关闭规则后，PD 一旦不可用，[[|写入就失败]]。'),
-  when(
-    ['resolved-ts-safety.late-write'],
-    () => '关闭规则后，store 发布 resolved ts 后，[[|又出现了它所覆盖的写入]]。',
-  ),
+  when(['resolved-ts-safety.late-write'], () => '关闭规则后，一次写入[[|在 resolved ts 越过它之后]]才生效。'),
   when(['resolved-ts-safety.sent'], (says) =>
     says[6][0] === 'subscription.resolved'
       ? '关闭规则后，store 发出了[[|已被 resolved ts 越过的变更]]。'
