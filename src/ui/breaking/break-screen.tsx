@@ -8,7 +8,7 @@ import { keptFor } from '../state/viewpoint.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Sentence } from '../widgets/sentence.tsx';
 import { TimersLabel } from '../widgets/timers-switch.tsx';
-import type { Halves } from './run-both.ts';
+import type { Both, Halves } from './run-both.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tellRule, tellStory } from '../strings/index.ts';
 import { unitStyle, useVenue } from '../widgets/use-venue.ts';
@@ -41,7 +41,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   useEffect(() => page.store.setState(PAUSED), [page, rule]);
   const state = useBoth(rule);
   const both = 'both' in state ? state.both : null;
-  const halves = both?.halves ?? null;
+  const halves = playable(both);
   const search = useFork(id, both);
   const fork = typeof search === 'number' ? null : search;
   useReady(id, both === null ? !('share' in state) : fork !== null);
@@ -152,6 +152,12 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
   );
 }
 
+/** The Line is a still, so its verdicts need not wait. */
+function playable(both: Both | null): Halves | null {
+  const halves = both?.halves ?? null;
+  return halves?.broken.cause.is === 'line' ? null : halves;
+}
+
 const titleOf = (story: ScenarioDoc | null): string => tellStory(story?.id, story?.title ?? '');
 
 function captionOf(state: BothState, story: ScenarioDoc | null, fork: Fork | null): string {
@@ -185,5 +191,5 @@ function usePlayed(halves: Halves | null): { share: number; again: () => void } 
     setPart(0);
     setReplays((count) => count + 1);
   };
-  return { share: reduced ? 1 : part, again };
+  return { share: reduced || halves === null ? 1 : part, again };
 }

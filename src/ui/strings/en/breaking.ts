@@ -7,7 +7,7 @@ export const breaking = {
       'This story is not about a single rule. For those that are, look in the gallery under Timestamps, Regions or Capture.',
     working: 'Looking for what breaks without the rule …',
     held: (seconds: string) =>
-      `Nothing broke: with what was done here, the run holds until ${seconds} s without the rule, too.`,
+      `Nothing broke that this rule guards: with what was done here, its checks find no violation up to ${seconds} s.`,
     failed: (why: string) => `The runs could not be compared: ${why}`,
     withRule: 'With the rule',
     without: 'Without it',

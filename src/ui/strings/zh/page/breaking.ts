@@ -7,7 +7,7 @@ export const breaking: Said<typeof english> = {
     screen: '开启与关闭规则',
     noRule: '这个故事不针对某一条规则。这类故事可在故事库的“时间戳”“Region 与 Raft”和“变更数据捕获”中找到。',
     working: '正在查找关闭规则后会出什么错……',
-    held: (seconds) => `没有出错：在这里所做的操作下，即使没有这条规则，运行到 ${seconds} 秒也保持正确。`,
+    held: (seconds) => `在这里所做的操作下，直到 ${seconds} 秒，这条规则对应的检查都没有发现违规。`,
     failed: (why) => `无法比较两次运行：${why}`,
     withRule: '规则开启',
     without: '规则关闭',
