@@ -63,7 +63,7 @@ test('neither the stage nor a tool has an accessibility fault @full', async ({ p
   await openAt(page, 'first-light', '20s');
   expect.soft(await faults(page)).toEqual([]);
 
-  await openTool(page, 'Log');
+  await openTool(page, 'Inspector');
   await expect(inspector(page)).toContainText('About this run');
   expect.soft(await faults(page), 'with the dock open').toEqual([]);
 

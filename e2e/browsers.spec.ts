@@ -174,10 +174,7 @@ for (const browser of BROWSERS)
         await seek(tab, '4.76s');
         await tab.click('Tools');
         await expect.poll(() => dock(tab)).toEqual({ tool: 'Log', isFilled: true, coversStory: false });
-        for (const tool of partOf(
-          TOOLS.filter((id) => id !== 'inspector'),
-          2,
-        )) {
+        for (const tool of partOf(TOOLS, 2)) {
           await tab.evaluate(async (view) => (await window.raftide.show({ view: view as ToolId })).ok, tool);
           const opened = { tool: words.dock.tools[tool], isFilled: true, coversStory: false };
           await expect.poll(() => dock(tab)).toEqual(opened);

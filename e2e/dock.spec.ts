@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test';
 import { partOf } from '../tests/matrix.ts';
 import { expect, frameOf, inspector, open, openTool, painted, test, TOOL_NAMES } from './helpers.ts';
 
@@ -61,3 +62,46 @@ test('the mouse alone follows an election message by message', async ({ page }) 
   expect([...new Set(seen)].slice(-3)).toEqual(['pre-candidate', 'candidate', 'leader']);
   await expect(page.locator('.stage [data-ref="peer:6@1"]')).toHaveAccessibleDescription(/term 7: 2 of 3$/);
 });
+
+test('the inspector has the whole dock, and stands beside another tool only with a selection', async ({
+  page,
+}) => {
+  await open(page, '#/a-store-dies?t=3s&tool=inspector&sel=store:2');
+  const width = async () => (await page.getByRole('tabpanel').boundingBox())?.width;
+  const whole = page.viewportSize()?.width ?? 0;
+  await expect(page.getByRole('tabpanel', { name: 'Inspector' })).toContainText('Store 2');
+  expect(await width()).toBe(whole);
+  await openTool(page, 'Log');
+  await expect(inspector(page)).toContainText('Store 2');
+  expect(await width()).toBeLessThan(0.7 * whole);
+  await page.getByRole('button', { name: 'Clear selection' }).click();
+  await expect(inspector(page)).toHaveCount(0);
+  expect(await width()).toBe(whole);
+  await openTool(page, 'Inspector');
+  await expect(inspector(page).getByRole('row', { name: /Election timeout/ })).toBeInViewport();
+});
+
+/** Selects a thing, and gives the share of its facts that are seen whole without scrolling. */
+async function shareOfFactsSeen(page: Page, ref: string): Promise<number> {
+  await page.evaluate(async (each) => {
+    await window.raftide.select(each);
+    await window.raftide.idle();
+  }, ref);
+  await painted(page);
+  const facts = inspector(page).locator('dd');
+  await expect(facts.first()).toBeVisible();
+  return facts.evaluateAll(
+    (all) => all.filter((fact) => fact.getBoundingClientRect().bottom <= innerHeight).length / all.length,
+  );
+}
+
+for (const story of ['a-store-dies', 'txn-bank', 'balance', 'reads-three-ways'])
+  test(`at 1366 × 768 the inspector shows three quarters of the facts of each process of ${story}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await open(page, `#/${story}?t=3s&tool=inspector`);
+    for (const { id } of (await frameOf(page)).processes)
+      expect.soft(await shareOfFactsSeen(page, `process:${id}`), id).toBeGreaterThanOrEqual(0.75);
+    expect(await shareOfFactsSeen(page, 'region:1')).toBeGreaterThan(0.5);
+  });

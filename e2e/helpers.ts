@@ -106,7 +106,7 @@ export function leaderName(region: number, store: number | '\\d+' = '\\d+'): Reg
   return new RegExp(`^Region ${region}, store ${store}, (new )?leader`);
 }
 
-/** The tools that have a tab or a menu item at every width, by their names. */
+/** The tools other than the inspector, by their names. */
 export const TOOL_NAMES = [
   'Checks',
   'Log',
@@ -149,7 +149,7 @@ export async function openTool(page: Page, name: string): Promise<Locator> {
   return panel;
 }
 
-/** The inspector, which stands beside any open tool. */
+/** The inspector, in its own tab or beside another tool. */
 export function inspector(page: Page): Locator {
   return page.locator('[data-view="inspector"]');
 }

@@ -42,7 +42,7 @@ test('all text can be read, at every size @full', async ({ page }) => {
     await page.emulateMedia({ colorScheme: theme });
     await showStory(page, size, null);
     await expectReadable('page');
-    await openTool(page, size.width >= 1000 ? 'Log' : 'Inspector');
+    await openTool(page, 'Inspector');
     await expect(inspector(page)).toContainText('About this run');
     await expectReadable('about');
     await thing(page, leaderName(4)).click();

@@ -4,18 +4,12 @@ import { expect, frameOf, inspector, openAt, test } from './helpers.ts';
 
 /** What the inspector shows of a Region's raft group, as a person sees it. */
 
-const matrix = (page: Page) => inspector(page).getByRole('figure', { name: 'Raft log' });
-
 /** A fact of Region 1: its group, and what its name and value must match, as `name: value`. */
 type Wanted = readonly [group: string, words: string];
-/** Not a fact: the leader's log holds an entry that is not committed. */
-const UNCOMMITTED: Wanted = ['raft log', 'an entry that is not committed'];
 
 /** Goes on by half a millisecond at a time until Region 1 shows what is wanted, and selects it there. */
 async function goUntil(page: Page, wanted: Wanted): Promise<Inspection> {
   const found = await page.evaluate(async ([group, words]) => {
-    const uncommitted = ({ log }: Inspection): boolean =>
-      log !== null && log.rows.some((row) => row.leader && log.first + row.terms.length - 1 > row.commit);
     const told = ({ facts }: Inspection): boolean =>
       facts.some((fact) => fact.group === group && new RegExp(words).test(`${fact.name}: ${fact.value}`));
     await window.raftide.idle();
@@ -24,7 +18,7 @@ async function goUntil(page: Page, wanted: Wanted): Promise<Inspection> {
       await window.raftide.seek(atUs / 1e6);
       await window.raftide.idle();
       const now = await window.raftide.inspect('region:1');
-      if (now === null || !(group === 'raft log' ? uncommitted(now) : told(now))) continue;
+      if (now === null || !told(now)) continue;
       await window.raftide.select('region:1');
       await window.raftide.idle();
       return now;
@@ -34,46 +28,6 @@ async function goUntil(page: Page, wanted: Wanted): Promise<Inspection> {
   if (found === null) throw new Error(`never seen: ${wanted.join(', ')}`);
   return found;
 }
-
-test('the logs stand in aligned columns; what is not committed is dashed; match and next have their marks', async ({
-  page,
-}) => {
-  await openAt(page, 'az-move', '2s', 'inspector');
-  const now = await goUntil(page, UNCOMMITTED);
-  const rows = await matrix(page)
-    .locator('tbody tr')
-    .evaluateAll((list) =>
-      list.map((row) =>
-        [...row.querySelectorAll('td > div:first-child')].map((cell) => {
-          const style = getComputedStyle(cell);
-          const mark = cell.nextElementSibling;
-          return {
-            x: Math.round(cell.getBoundingClientRect().x),
-            term: cell.textContent ?? '',
-            border: style.borderTopStyle,
-            filled: style.backgroundColor !== 'rgba(0, 0, 0, 0)',
-            match: mark?.querySelector('span') !== null,
-            next: mark?.querySelector('svg') !== null,
-          };
-        }),
-      ),
-    );
-  expect(rows).toHaveLength(now.log?.rows.length ?? 0);
-  const [first = []] = rows;
-  expect(first.length).toBeGreaterThan(5);
-  for (const row of rows) expect(row.map((cell) => cell.x)).toEqual(first.map((cell) => cell.x));
-  const cells = rows.flat().filter((cell) => cell.term !== '');
-  // Dashed and empty, or solid and filled: nothing between.
-  expect(cells.every((cell) => (cell.border === 'solid') === cell.filled)).toBe(true);
-  expect(cells.filter((cell) => cell.border === 'dashed').length).toBeGreaterThan(0);
-  expect(cells.filter((cell) => cell.border === 'solid').length).toBeGreaterThan(5);
-  for (const [i, row] of rows.entries()) {
-    const leads = now.log?.rows[i]?.leader === true;
-    expect(row.filter((cell) => cell.next)).toHaveLength(leads ? 0 : 1);
-    expect(row.filter((cell) => cell.match).length).toBeLessThanOrEqual(leads ? 0 : 1);
-  }
-  await expect(matrix(page).locator('figcaption')).toBeVisible();
-});
 
 test('terms, votes, the lease and what the leader knows of each follower are in words', async ({ page }) => {
   await openAt(page, 'az-move', '2s', 'inspector');
@@ -134,7 +88,7 @@ test('a replica that moves shows its snapshot in flight and then both halves of 
   await expect(panel.locator('dd').filter({ hasText: 'voters to come' })).toContainText('store 4');
   await expect(panel.locator('dd').filter({ hasText: 'voters until then' })).toContainText('store 3');
   await expect(panel.locator('dd').filter({ hasText: 'to agree' })).toContainText('a majority of both');
-  await expect(matrix(page).locator('tbody tr')).toHaveCount(4);
+  await expect(panel.getByRole('table', { name: 'progress' }).locator('tbody tr')).toHaveCount(3);
 });
 
 /** What the inspector says of each type of message beside sender, receiver, epoch and term. */

@@ -7,13 +7,14 @@ import { Splitter } from './splitter.tsx';
 import { Tabs } from './tabs.tsx';
 import { Tool } from './tool.tsx';
 
-/** The tools under the stage. Closed, it is a bar that names them. Open, it has the stage's two columns: a tool and the inspector. */
+/** The tools under the stage. Closed, it is a bar that names them. The inspector also stands beside another tool while something is selected. */
 export function Dock() {
-  const { tool, lastTool } = useUi((state) => ({ tool: state.tool, lastTool: state.lastTool }));
+  const shown = useUi((state) => state.tool);
+  const hasSelection = useUi((state) => state.selection !== null);
   const height = useDockPx();
   const venue = useVenue(height);
   const { isPhone } = venue;
-  const shown = tool === null || isPhone ? tool : lastTool;
+  const isSplit = hasSelection && !isPhone && shown !== null && shown !== 'inspector';
   return (
     <section
       className="dock"
@@ -32,7 +33,7 @@ export function Dock() {
           <Tool id={shown} />
         </div>
       )}
-      {shown !== null && !isPhone && (
+      {isSplit && (
         <section className="dock-inspector" aria-label={say.dock.tools.inspector}>
           <Tool id="inspector" />
         </section>

@@ -1,6 +1,6 @@
 import { ChevronDown, X } from 'lucide-react';
 import { useState } from 'react';
-import type { Inspection, InspectionFact } from '../../model/inspection.ts';
+import type { Inspection } from '../../model/inspection.ts';
 import { withStageNames } from '../../model/log.ts';
 import { wordedInspection } from '../../model/words/worded-inspection.ts';
 import { asLine } from '../base/server-name.ts';
@@ -9,17 +9,16 @@ import { offersFor } from '../offers/offers.ts';
 import { changesBetween } from '../offers/changes.ts';
 import { refTo } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say, spoken, tell } from '../strings/index.ts';
-import { findTerm } from '../glossary/split.ts';
+import { say, spoken } from '../strings/index.ts';
 import { Menu } from '../widgets/menu.tsx';
 import { Blame } from './blame.tsx';
-import { LogMatrixTable } from './log-matrix.tsx';
+import { Facts } from './facts.tsx';
+import './inspector.css';
 import { ProgressTable } from './progress-table.tsx';
 import { QueryBox } from './query-box.tsx';
 import { RunSummary } from './run-summary.tsx';
 import { TakeFiles } from './take-files.tsx';
 import { OfferItems } from '../actions/offer-items.tsx';
-import { Term } from '../glossary/term.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 
 /** What the selected thing is, what changed since the last step, and what can be done to it now. */
@@ -45,7 +44,7 @@ export function InspectorPanel() {
     ({ id }) => id === target?.changefeed || refTo.changefeed(id) === selection,
   );
   return (
-    <div className="relative flex h-full flex-col overflow-y-auto" data-view="inspector">
+    <div className="@container relative flex h-full flex-col overflow-y-auto" data-view="inspector">
       <div className="sticky top-0 z-10 flex items-baseline gap-2 bg-panel px-[14px] py-[6px]">
         <h3 className="max-w-[55%] shrink-0 text-[14px] font-semibold break-words">
           {asLine(withIds(now.title))}
@@ -64,14 +63,15 @@ export function InspectorPanel() {
           <X size={14} />
         </button>
       </div>
-      <div className="flex flex-col gap-[10px] px-[14px] pb-[14px]">
-        {changefeed !== undefined && <Blame frame={frame} changefeed={changefeed} />}
-        {target !== undefined && <TakeFiles />}
-        {target?.kind === 'sql-server' && <QueryBox key={target.process} process={target.process} />}
-        {inspection.log !== null && <LogMatrixTable log={inspection.log} />}
-        {was !== null && <Changes before={was} now={now} />}
-        {inspection.log !== null && <ProgressTable log={inspection.log} />}
+      {was !== null && <Changes before={was} now={now} />}
+      <div className="inspector-grid">
+        <div className="inspector-lead">
+          {changefeed !== undefined && <Blame frame={frame} changefeed={changefeed} />}
+          {target !== undefined && <TakeFiles />}
+          {target?.kind === 'sql-server' && <QueryBox key={target.process} process={target.process} />}
+        </div>
         <Facts inspection={now} before={was} />
+        {inspection.log !== null && <ProgressTable log={inspection.log} />}
       </div>
     </div>
   );
@@ -80,7 +80,10 @@ export function InspectorPanel() {
 function Changes({ before, now }: { before: Inspection<string>; now: Inspection<string> }) {
   const changes = changesBetween(before, now);
   return (
-    <p className="rounded-md bg-shade px-[9px] py-[5px] text-2xs text-ink-2" aria-live="polite">
+    <p
+      className="mx-[14px] mb-1 rounded-md bg-shade px-[9px] py-[5px] text-2xs text-ink-2"
+      aria-live="polite"
+    >
       {changes.length === 0 ? (
         say.inspector.noChanges
       ) : (
@@ -97,59 +100,6 @@ function Changes({ before, now }: { before: Inspection<string>; now: Inspection<
       )}
     </p>
   );
-}
-
-function Facts({
-  inspection,
-  before,
-}: {
-  inspection: Inspection<string>;
-  before: Inspection<string> | null;
-}) {
-  const groups = new Map<string, typeof inspection.facts>();
-  for (const fact of inspection.facts) {
-    // The table above says the same, column by column.
-    if (fact.group === tell(['inspect.label', 'progress'])) continue;
-    groups.set(fact.group, [...(groups.get(fact.group) ?? []), fact]);
-  }
-  const old = new Map(before?.facts.map((fact) => [`${fact.group}/${fact.name}`, fact.value]));
-  return (
-    <div className="grid grid-cols-[repeat(auto-fill,minmax(180px,1fr))] gap-x-6 gap-y-3">
-      {[...groups].map(([group, facts]) => (
-        <dl key={group} className={`min-w-0 text-2xs ${facts.some(isText) ? 'col-span-full' : ''}`}>
-          <dt className="mb-[2px] font-semibold text-ink-2">{group}</dt>
-          {facts.map((fact) => {
-            const was = old.get(`${fact.group}/${fact.name}`);
-            const term = findTerm(fact.term) ?? findTerm(fact.name);
-            const changed = was !== undefined && was !== fact.value;
-            return (
-              <dd
-                key={fact.name}
-                className={`flex min-h-[24px] border-t border-hairline py-[3px] ${isText(fact) ? 'flex-col' : 'items-baseline justify-between gap-3'}`}
-              >
-                <span className="shrink-0 text-ink-3">
-                  {term === null ? fact.name : <Term id={term}>{fact.name}</Term>}
-                </span>
-                <span
-                  className={`num min-w-0 ${isText(fact) ? 'break-all whitespace-pre-wrap' : 'text-right break-words'} ${changed ? 'font-semibold text-accent' : 'text-ink'}`}
-                >
-                  {fact.value}
-                </span>
-              </dd>
-            );
-          })}
-        </dl>
-      ))}
-    </div>
-  );
-}
-
-/** Longer than any figure of a server. */
-const TEXT_MIN = 90;
-
-/** A message or a file: it needs the whole width, under its name. */
-function isText({ value }: InspectionFact<string>): boolean {
-  return value.length > TEXT_MIN;
 }
 
 /** What can be done to the selection now. */

@@ -11,7 +11,7 @@ export function ProgressTable({ log }: { log: LogMatrix }) {
   if (followers.length === 0) return null;
   const words = say.inspector;
   return (
-    <Sideways>
+    <Sideways className="inspector-progress">
       <table className="w-full border-collapse text-2xs" aria-label={words.progress}>
         <thead>
           <tr className="text-ink-3">

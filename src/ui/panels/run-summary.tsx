@@ -41,23 +41,25 @@ export const RunSummary = memo(function RunSummary() {
   return (
     <section
       aria-label={say.inspector.run}
-      className="flex h-full flex-col gap-2 overflow-y-auto px-[14px] py-2 text-xs"
+      className="grid h-full content-start gap-x-12 gap-y-3 overflow-y-auto md:grid-cols-2 px-[14px] py-2 text-xs"
       data-view="inspector"
     >
       <TimersTable scenario={scenario} />
-      <h3 className="mt-1 text-[14px] font-semibold">{say.inspector.run}</h3>
-      <p className="text-ink-2">{tellStory(scenario.id, scenario.shows)}</p>
-      <p className="text-ink-3">{say.inspector.hint}</p>
-      <p className="flex flex-wrap gap-[6px]">
-        {scenario.id !== PRIMER && (
-          <button type="button" className="btn" onClick={() => openStory(PRIMER)}>
-            {say.inspector.beginHere}
+      <div className="flex flex-col gap-2">
+        <h3 className="text-[14px] font-semibold">{say.inspector.run}</h3>
+        <p className="text-ink-2">{tellStory(scenario.id, scenario.shows)}</p>
+        <p className="text-ink-3">{say.inspector.hint}</p>
+        <p className="flex flex-wrap gap-[6px]">
+          {scenario.id !== PRIMER && (
+            <button type="button" className="btn" onClick={() => openStory(PRIMER)}>
+              {say.inspector.beginHere}
+            </button>
+          )}
+          <button type="button" className="btn" onClick={() => store.setState({ dialog: 'help' })}>
+            {say.help.legend}
           </button>
-        )}
-        <button type="button" className="btn" onClick={() => store.setState({ dialog: 'help' })}>
-          {say.help.legend}
-        </button>
-      </p>
+        </p>
+      </div>
     </section>
   );
 });

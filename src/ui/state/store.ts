@@ -52,7 +52,7 @@ export interface UiState extends RunState {
   readonly logFilter: LogFilter;
   /** The open tool; null while the dock is closed. */
   readonly tool: ToolId | null;
-  /** The tool that was opened last, which is never the inspector. */
+  /** The tool that was opened last. */
   readonly lastTool: ToolId;
   /** The height that the dock was dragged to. */
   readonly dockPx: number | null;

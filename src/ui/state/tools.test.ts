@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { NO_VIEWPOINT } from '../../scenario/link/viewpoint.ts';
 import { dockHeights } from './dock-height.ts';
-import { toolOfLink, withTool } from './tools.ts';
+import { toolOfLink } from './tools.ts';
 
 test('a link opens the dock only if it says so', () => {
   const toolOf = (more: object) => toolOfLink({ ...NO_VIEWPOINT, ...more }, 'log');
@@ -9,13 +9,6 @@ test('a link opens the dock only if it says so', () => {
   expect([{ tool: 'heat' }, { versus: '--off R-SORT', look: 'story' }].map(toolOf)).toEqual([
     'heat',
     'variant',
-  ]);
-});
-
-test('the inspector opens beside the tool that was used last', () => {
-  expect([withTool('rules'), withTool('inspector')]).toEqual([
-    { tool: 'rules', lastTool: 'rules' },
-    { tool: 'inspector' },
   ]);
 });
 

@@ -6,7 +6,7 @@ import { firstViewOf } from './composition.ts';
 import { framedLesson, isReadersTurn, isUntouched, stopsOf, type Lesson } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
-import { hasOwnView, isToolOpen } from './tools.ts';
+import { hasOwnView } from './tools.ts';
 
 /** What the link of a run says of the page. `usualView` is the one that its recipient would get anyway. */
 export function viewpointOf(state: UiState, usualView = firstViewOf(state.scenario)): Viewpoint {
@@ -18,7 +18,7 @@ export function viewpointOf(state: UiState, usualView = firstViewOf(state.scenar
     at: cursor === 0 ? null : Math.round(cursor),
     // A selected message does not last, so only the link of a crash has it: it may be the cause.
     selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
-    ...(isToolOpen(state, 'variant') && compared !== '' && { versus: compared }),
+    ...(tool === 'variant' && compared !== '' && { versus: compared }),
     ...(tool === null ? { look: lesson === null ? 'story' : 'lesson' } : { look: 'instruments', tool }),
     ...(lesson !== null && stopOf(lesson)),
     ...wayBackOf(state),
@@ -55,7 +55,7 @@ function stopOf(lesson: Lesson): Pick<Viewpoint, 'at' | 'stop'> {
 /** The address of the open step, or of Explain this screen; null once its run has been changed outside the frame, or is compared with another. */
 export function lessonAddress(state: UiState): Address | null {
   const { screen, lesson } = state;
-  if (lesson === null || isToolOpen(state, 'variant')) return null;
+  if (lesson === null || state.tool === 'variant') return null;
   if (!lesson.isOpen && !isUntouched(lesson.run, state)) return null;
   const viewpoint = lesson.isOpen
     ? { ...NO_VIEWPOINT, ...stopOf(lesson) }

@@ -1,0 +1,72 @@
+import type { CSSProperties } from 'react';
+import type { Inspection, InspectionFact } from '../../model/inspection.ts';
+import { findTerm } from '../glossary/split.ts';
+import { Term } from '../glossary/term.tsx';
+import { tell } from '../strings/index.ts';
+
+type Fact = InspectionFact<string>;
+
+/** A longer value is a message or a file, which stands under its name. */
+const TEXT_MIN = 90;
+/** A longer value is a phrase, and no figure. */
+const PHRASE_MIN = 26;
+/** A longer list would end well below the dock's edge. */
+const COLUMN_ROWS = 6;
+
+/** The groups of facts, as items of the inspector's grid. A value that differs from the one `before` is marked. */
+export function Facts({
+  inspection,
+  before,
+}: {
+  inspection: Inspection<string>;
+  before: Inspection<string> | null;
+}) {
+  // `ProgressTable` and `Blame` say the same as these groups.
+  const shownElsewhere = [tell(['inspect.label', 'progress']), tell(['inspect.label', 'heldBy'])];
+  const groups = new Map<string, Fact[]>();
+  for (const fact of inspection.facts) {
+    if (shownElsewhere.includes(fact.group)) continue;
+    groups.set(fact.group, [...(groups.get(fact.group) ?? []), fact]);
+  }
+  const old = new Map(before?.facts.map((fact) => [`${fact.group}/${fact.name}`, fact.value]));
+  return [...groups].map(([group, facts]) => {
+    const shape = shapeOf(facts);
+    const rows = 1 + (shape === 'list' ? Math.ceil(facts.length / 2) : facts.length);
+    return (
+      <dl
+        key={group}
+        className="inspector-facts"
+        data-shape={shape}
+        style={{ '--rows': rows } as CSSProperties}
+      >
+        <dt>{group}</dt>
+        {facts.map((fact) => (
+          <Row key={fact.name} fact={fact} was={old.get(`${group}/${fact.name}`)} />
+        ))}
+      </dl>
+    );
+  });
+}
+
+function Row({ fact, was = fact.value }: { fact: Fact; was: string | undefined }) {
+  const isText = fact.value.length > TEXT_MIN;
+  const term = findTerm(fact.term) ?? findTerm(fact.name);
+  return (
+    <dd data-text={isText || undefined}>
+      <span className="text-ink-3">{term === null ? fact.name : <Term id={term}>{fact.name}</Term>}</span>
+      <span
+        className={`${isText ? 'num' : ''} ${was === fact.value ? 'text-ink' : 'font-semibold text-accent'}`}
+      >
+        {fact.value}
+      </span>
+    </dd>
+  );
+}
+
+/** `inspector.css` gives each shape its number of columns. */
+function shapeOf(facts: readonly Fact[]): 'texts' | 'phrases' | 'list' | 'figures' {
+  const longest = Math.max(...facts.map(({ value }) => value.length));
+  if (longest > 2 * TEXT_MIN) return 'texts';
+  if (longest > PHRASE_MIN) return 'phrases';
+  return facts.length > COLUMN_ROWS ? 'list' : 'figures';
+}
