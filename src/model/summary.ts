@@ -30,7 +30,7 @@ export interface StreamSummary {
     readonly name: ViewName;
     readonly worstUs: number;
     readonly fellBehind: boolean;
-    /** A command has slowed or failed it. */
+    /** A command has slowed or failed it, or stopped its node. */
     readonly isTroubled: boolean;
   }[];
   /** Each view that was restarted, once. */

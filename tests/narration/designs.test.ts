@@ -223,6 +223,15 @@ test('the restarts of views on a dead node are no steps of a query', () => {
   expect(toldOf(engine, story).steps.map(({ words }) => words)).toEqual(['sent', 'answered']);
 });
 
+test('the views of a dead node are set apart, so that the others tell the designs apart', () => {
+  const engine = engineAt({ ...openerOf('partial-checkpoints'), commands: [] }, 5 * US_PER_S);
+  expect(press(engine, 'kill-node')).toBe(true);
+  const { streams } = measured(engine.doc, 12 * US_PER_S).summary;
+  const ageOf = (id: string) => streams.find((each) => each.id === id)?.figures.othersAgeMs;
+  expect(ageOf('global')).toBeGreaterThan(7_000);
+  expect(ageOf('partial')).toBeLessThan(3_000);
+});
+
 test('steps and sentences name a compute node as its button does', () => {
   const story = openerOf('partial-checkpoints');
   const engine = engineAt(story, 2.5 * US_PER_S);

@@ -11,6 +11,7 @@ import type { Run } from '../run/run.ts';
 import { streamOutlines } from '../streaming/index.ts';
 import { greatest, samplesOf } from './age-log.ts';
 import type { Meter } from './meter.ts';
+import { troubledViews } from '../../model/streaming/troubled.ts';
 
 /** Views that checkpoint apart also restart apart, so one failure may leave several records within this time. */
 const ONE_FAILURE_US = US_PER_S;
@@ -66,10 +67,8 @@ function observedIn({ run, analysis }: Recorded, lag: Age, from: SimTime, to: Si
 }
 
 function streamsOf({ run, meter }: Recorded, stretch: Stretch, from: SimTime, to: SimTime): StreamSummary[] {
-  const troubled = run.scenario.commands.flatMap((command) =>
-    command.at <= to && (command.do === 'slowView' || command.do === 'failActor') ? command.view : [],
-  );
   return streamOutlines(run.scenario, run.world).map(({ id, scope, usualAgeUs, views: all }) => {
+    const troubled = troubledViews(all, run.scenario.commands, to).map(({ name }) => name);
     const views = all.flatMap(({ name, id: view }) => {
       const log = meter.views.get(view);
       // Until a query can read a view, no answer is stale.

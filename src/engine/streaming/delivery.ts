@@ -99,7 +99,11 @@ export function streamOutlines(scenario: ScenarioDoc, world: World) {
       id,
       scope: params.scope,
       usualAgeUs: usualAgeUs(cluster),
-      views: views.map(({ name }) => ({ name, id: viewId(id, name, all.length) })),
+      views: views.map((view) => ({
+        ...view,
+        id: viewId(id, view.name, all.length),
+        process: cluster.processOf(view),
+      })),
     };
   });
 }

@@ -12,6 +12,7 @@ import { seconds, sentenceCase, tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { columnOf, curveFigures, curveLayers, keyNote, valuesOf } from './design-curves.ts';
 import type { DesignCurve } from './design-curves.ts';
+import { troubledViews } from '../../model/streaming/troubled.ts';
 
 const AGES = { least: 2.5 * US_PER_S, label: seconds };
 const GAP_PX = 4;
@@ -76,16 +77,11 @@ function colourOf({ colours }: PaintContext, { stream, isBaseline }: Cluster): s
   return stream.params.scope === 'global' ? colours.warn : colours.deep;
 }
 
-/** The oldest of the views that no command has slowed or failed; and those that one has, unless all commit together. */
+/** The oldest of the views that no command has hit; and those that one has, unless all commit together. */
 function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster): DesignCurve[] {
   const { state, now, colours } = context;
   const { stream, series, isBaseline } = cluster;
   const words = say.designs.charts['view-age'];
-  const isTroubled = ({ name }: ViewRow) =>
-    stream.params.scope !== 'global' &&
-    state.commands.some(
-      (each) => each.at <= now && (each.do === 'slowView' || each.do === 'failActor') && each.view === name,
-    );
   const curve = (
     views: readonly ViewRow[],
     colour: string,
@@ -104,10 +100,8 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
       { samples: [...past, { at: now, value }], colour, figure: { words: tenths(value), meaning }, isFilled },
     ];
   };
-  const [troubled, others] = [
-    stream.views.filter(isTroubled),
-    stream.views.filter((view) => !isTroubled(view)),
-  ];
+  const troubled = stream.params.scope === 'global' ? [] : troubledViews(stream.views, state.commands, now);
+  const others = stream.views.filter((view) => !troubled.includes(view));
   const whole = stream.params.scope === 'global' || others.length === 1 ? words.all : words.oldest;
   const meaning = troubled.length === 0 ? whole(others.length) : words.others(others.length);
   return [

@@ -1,0 +1,24 @@
+import type { Action } from '../command.ts';
+import type { SimTime } from '../time.ts';
+import type { ViewRow } from './rows.ts';
+
+type PlacedView = Pick<ViewRow, 'name' | 'process' | 'movedFrom'>;
+
+/**
+ * The views that commands have hit directly by `at`: slowed, failed, or on a node that was stopped. They are late under any design,
+ * so designs are compared by the others. A node that has all views sets none apart.
+ */
+export function troubledViews<V extends PlacedView>(
+  views: readonly V[],
+  commands: readonly (Action & { readonly at: SimTime })[],
+  at: SimTime,
+): V[] {
+  const done = commands.filter((command) => command.at <= at);
+  const isNamed = ({ name }: V) =>
+    done.some((each) => (each.do === 'slowView' || each.do === 'failActor') && each.view === name);
+  const hasLostNode = ({ process, movedFrom }: V) =>
+    movedFrom !== undefined ||
+    done.some((each) => (each.do === 'kill' || each.do === 'pause') && each.process === process);
+  const hit = views.filter((view) => isNamed(view) || hasLostNode(view));
+  return hit.length < views.length ? hit : views.filter(isNamed);
+}
