@@ -60,6 +60,7 @@ import { Meter } from './figures/meter.ts';
 import { summaryOf } from './figures/summary.ts';
 import { findFreeze } from './experiment/find-freeze.ts';
 import { CaptionFinder } from './experiment/caption-finder.ts';
+import type { WriteId } from '../model/waterfall.ts';
 
 /** Items that one `step` to the next message or tick may take: more means that there is none. */
 const STEP_ITEMS_MAX = 100_000;
@@ -437,6 +438,10 @@ export class EngineCore implements Omit<
     return this.past.journal.window(this.run, from, to, shownFrom);
   }
 
+  slowestWrite(from: SimTime, to: SimTime): WriteId | null {
+    return this.past.journal.slowestWrite(from, to);
+  }
+
   delivered(after: SimTime, favourite: RegionId): readonly RaftMessageRow[] {
     return this.history?.delivered.since(after, favourite) ?? [];
   }
@@ -529,7 +534,7 @@ export class EngineCore implements Omit<
   }
 
   /** A copy of the run at a moment, or before its first item for −1. Nobody judges what it does from there. */
-  private copyAt(at: SimTime): Run {
+  copyAt(at: SimTime): Run {
     const copy = this.past.keyframes.nearest(at, this.document);
     // Over known ground it repeats the violations that were found, so that its records keep their numbers.
     if (at >= 0) this.givenUp(copy).advance(Math.min(at, this.newestAt), Infinity);

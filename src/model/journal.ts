@@ -25,7 +25,7 @@ export interface WriteRow {
 }
 
 /** How long the write took, or has taken by `now`. */
-export function latencyOf({ at, until }: WriteRow, now: SimTime): number {
+export function latencyOf({ at, until }: Pick<WriteRow, 'at' | 'until'>, now: SimTime): number {
   return Math.min(until ?? now, now) - at;
 }
 

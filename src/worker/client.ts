@@ -107,6 +107,8 @@ class Client implements EngineClient {
   experiment: Calls['experiment'] = (...args) => this.call(async () => this.remote.experiment(...args));
   followCommand: Calls['followCommand'] = (...args) =>
     this.call(async () => this.remote.followCommand(...args));
+  waterfall: Calls['waterfall'] = (...args) => this.call(async () => this.remote.waterfall(...args));
+  slowestWrite: Calls['slowestWrite'] = (...args) => this.call(async () => this.remote.slowestWrite(...args));
   findCaptions: Calls['findCaptions'] = (...args) => this.call(async () => this.remote.findCaptions(...args));
   raftMessage: Calls['raftMessage'] = (...args) => this.call(async () => this.remote.raftMessage(...args));
   sorter: Calls['sorter'] = (...args) => this.call(async () => this.remote.sorter(...args));

@@ -35,6 +35,8 @@ import type { Changed, EngineCalls, Loaded, Met, Moved, Refused, TraceFormat } f
 import { LIVES_FILTER, TxnLives } from '../model/txn-lives.ts';
 import type { Failure, Work } from '../engine/fork/index.ts';
 import type { Fork } from '../model/fork.ts';
+import type { WriteReplay } from '../engine/waterfall/replay.ts';
+import type { Waterfall, WriteId } from '../model/waterfall.ts';
 
 /** Items between two looks at the clock: well below a millisecond of work. */
 const SLICE_ITEMS = 64;
@@ -58,6 +60,7 @@ function noWork() {
     ownWrites: new Latest<ReturnType<EngineCore['followCommand']>>(),
     captionFinders: new Latest<ReturnType<EngineCore['findCaptions']>>(),
     followers: new Latest<ReturnType<EngineCore['followWrite']>>(),
+    writeReplays: new Latest<WriteReplay>(),
     forks: new Latest<{ readonly search: Work<Fork>; state: Fork | number }>(),
     comparisons: new Latest<Result<Comparison>>(),
   };
@@ -222,6 +225,14 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return follower.followed;
   }
 
+  async waterfall(id: WriteId, budgetMs: number): Promise<Waterfall | null | 'pending'> {
+    const { WriteReplay } = await import('../engine/waterfall/replay.ts');
+    const { engine } = this;
+    if (id.at > engine.newest) return null;
+    const replay = this.work.writeReplays.get(engine.doc.commands, id, () => new WriteReplay(engine, id));
+    return within(budgetMs, () => replay.advance(engine.newest, SLICE_ITEMS)) ? replay.waterfall : 'pending';
+  }
+
   async findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes> {
     const { engine } = this;
     const finder = this.work.captionFinders.get(engine.doc, [], () => engine.findCaptions());
@@ -266,6 +277,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   summary: EngineCalls['summary'] = async (from, to) => this.engine.summary(from, to);
   series: EngineCalls['series'] = async (from, to, points) => this.engine.series(from, to, points);
   journal: EngineCalls['journal'] = async (...args) => this.engine.journal(...args);
+  slowestWrite: EngineCalls['slowestWrite'] = async (from, to) => this.engine.slowestWrite(from, to);
   raftMessage: EngineCalls['raftMessage'] = async (name) => this.engine.raftMessage(name);
   sorter: EngineCalls['sorter'] = async (...args) => this.engine.sorter(...args);
   delivered: EngineCalls['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);

@@ -36,6 +36,7 @@ import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
 import type { TxnLife } from '../model/txn-life.ts';
 import type { Failure } from '../engine/fork/index.ts';
 import type { Fork } from '../model/fork.ts';
+import type { Waterfall, WriteId } from '../model/waterfall.ts';
 
 export type { TraceFilter, TraceWindow, WrittenFile };
 
@@ -125,6 +126,9 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;
   /** Follows the write of a command towards `until`, for about `budgetMs`. Asking again goes on from there. */
   followCommand(write: OwnWrite['write'], until: SimTime, budgetMs: number): Promise<OwnWrite>;
+  /** Replays a write up to the newest moment, for about `budgetMs`. Null if the run has had no such write. */
+  waterfall(write: WriteId, budgetMs: number): Promise<Waterfall | null | 'pending'>;
+  slowestWrite(from: SimTime, to: SimTime): Promise<WriteId | null>;
   /** Looks for the captions up to `until`, for about `budgetMs`. Asking again goes on from there. */
   findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes>;
   /** Of the span that has a user key, at the cursor. */

@@ -6,11 +6,21 @@ import type { Run } from '../run/run.ts';
 
 type Steps = { -readonly [K in keyof WriteAttempt]: WriteAttempt[K] };
 
+export type ProposedEntry = Pick<EventOf<'raw.proposed'>, 'region' | 'index' | 'term'>;
+
+/** The terms must match, because another term's entry may take its place in the log. */
+export function commitsEntry(
+  { region, term, index }: EventOf<'raft.committed'>,
+  entry: ProposedEntry,
+): boolean {
+  return region === entry.region && term === entry.term && index >= entry.index;
+}
+
 /** Finds in the trace when a stamped write was committed, answered, resolved, copied and checkpointed. */
 export class WriteSteps {
   readonly found: Steps;
   private readonly request: number;
-  private entry: { readonly index: number; readonly term: number } | null = null;
+  private entry: ProposedEntry | null = null;
 
   constructor(
     { request, region, store, ts }: EventOf<'raw.stamped'>,
@@ -37,13 +47,7 @@ export class WriteSteps {
     const { found, entry, request } = this;
     if (event.kind === 'raw.proposed' && event.request === request && event.store === found.store)
       this.entry = event;
-    // Another term's entry may take its place in the log.
-    if (
-      event.kind === 'raft.committed' &&
-      event.region === found.region &&
-      event.term === entry?.term &&
-      event.index >= entry.index
-    )
+    if (event.kind === 'raft.committed' && entry !== null && commitsEntry(event, entry))
       found.committedAt ??= at;
     if (event.kind === 'client.acked' && event.request === request) {
       found.committedAt ??= at;

@@ -7,6 +7,7 @@ import { Observations } from './observations.ts';
 /** A write that took longer than distance explains. `n` numbers the event of its end. */
 interface Wait {
   readonly n: WriteEvent['n'];
+  readonly request: number;
   readonly from: SimTime;
   readonly to: SimTime;
   readonly isAnswered: boolean;
@@ -24,7 +25,7 @@ export class WriteTally {
 
   /** A replay tells events again. */
   note(event: WriteEvent): void {
-    const { n, at } = event;
+    const { n, at, request } = event;
     if (n < this.events) return;
     this.events = n + 1;
     if (event.is === 'retried') this.retried.add(at);
@@ -32,7 +33,7 @@ export class WriteTally {
     const { how, tookUs } = event;
     const isAnswered = how === 'acked' || how === 'aborted';
     if (!isAnswered) this.failed.add(at);
-    if (tookUs > this.waitsUs) this.waits.push({ n, from: at - tookUs, to: at, isAnswered });
+    if (tookUs > this.waitsUs) this.waits.push({ n, request, from: at - tookUs, to: at, isAnswered });
     else if (isAnswered) this.quick.add(at, tookUs);
   }
 
@@ -57,6 +58,11 @@ export class WriteTally {
       firstAnswerAt: Math.min(quick.from, late[0]?.to ?? to),
       lastAnswerAt: Math.max(quick.to, late.at(-1)?.to ?? from),
     };
+  }
+
+  /** The long writes that ended from `from` on, and had begun by `to`. */
+  waitsBetween(from: SimTime, to: SimTime): readonly Wait[] {
+    return this.waits.filter((wait) => wait.to >= from && wait.from <= to);
   }
 
   /** When the last write that had waited was answered; null if none was. */

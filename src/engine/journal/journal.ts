@@ -8,6 +8,7 @@ import type { Place } from './write-log.ts';
 import type { ReadHistory } from '../reads/history.ts';
 import { Meter } from '../figures/meter.ts';
 import { measure } from '../../model/figure-table.ts';
+import type { WriteId } from '../../model/waterfall.ts';
 
 /** More dots than this merge into a band anyway. */
 const WRITES_SHOWN = 500;
@@ -67,6 +68,20 @@ export class Journal {
   /** The journal for a copy of the run at an earlier place: it knows what was under way then. */
   branch(run: Run): Journal {
     return new Journal(this.waitsUs, new Meter(run, this.meter), null, this.writes.branch(placeOf(run)));
+  }
+
+  /** The write behind the figure `slowestWriteMs`. The log drops old writes, but the meter keeps the long ones. */
+  slowestWrite(from: SimTime, to: SimTime): WriteId | null {
+    const counts = (write: WriteRow) =>
+      (write.until !== null && !hasFailed(write)) || latencyOf(write, to) > this.waitsUs;
+    const long = this.meter.writes
+      .waitsBetween(from, to)
+      .map((wait) => ({ request: wait.request, at: wait.from, until: wait.to }));
+    const [slowest] = [
+      ...this.writes.between(from, to).filter(counts),
+      ...long.filter((write) => latencyOf(write, to) > this.waitsUs),
+    ].sort((a, b) => latencyOf(b, to) - latencyOf(a, to));
+    return slowest === undefined ? null : { request: slowest.request, at: slowest.at };
   }
 
   /** The figures count from `shownFrom`. */

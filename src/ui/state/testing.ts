@@ -212,6 +212,14 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve({ at: [], reached: Infinity });
   }
 
+  waterfall() {
+    return Promise.resolve(null);
+  }
+
+  slowestWrite() {
+    return Promise.resolve(null);
+  }
+
   followCommand(write: OwnWrite['write']) {
     return Promise.resolve({ write, attempts: [], failedAt: null, endedAt: write.at, reached: write.at });
   }

@@ -1,0 +1,108 @@
+import { linkOf } from '../../model/cause.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TxnPhase } from '../../model/txn.ts';
+import type { Bar, Obstacle, WaitKind, WaterfallRow } from '../../model/waterfall.ts';
+import type { Failure } from '../../model/words/clients.ts';
+import type { Found } from '../causes/finding.ts';
+
+/** What a write does from one item of the run to the next. */
+export interface Activity {
+  readonly phase: TxnPhase | null;
+  readonly wait: WaitKind;
+  readonly stores: readonly ProcessId[];
+  readonly found: Found;
+}
+
+interface Attempt {
+  readonly phase: TxnPhase | null;
+  error: Failure | null;
+  readonly stretches: (Activity & { readonly from: SimTime; to: SimTime })[];
+}
+
+/** Divides a write's time among its attempts, and folds those that ended alike into one row. */
+export class Attempts {
+  private readonly all: Attempt[] = [];
+
+  spend(activity: Activity, from: SimTime, to: SimTime): void {
+    const { phase, wait, found } = activity;
+    const last = this.all.at(-1);
+    const goesOn = last?.phase === phase && (last.error === null || wait === 'backoff' || wait === 'pd');
+    const { stretches } = goesOn ? last : this.begin(phase);
+    const stretch = stretches.at(-1);
+    if (stretch?.wait === wait && stretch.found === found) stretch.to = to;
+    else stretches.push({ ...activity, from, to });
+  }
+
+  /** An attempt that finds no store to ask fails without taking any time. */
+  fail(phase: TxnPhase | null, error: Failure): void {
+    const last = this.all.at(-1);
+    (last?.error === null && last.phase === phase ? last : this.begin(phase)).error = error;
+  }
+
+  /** A transaction reports its error after it has rolled back, but the step before that has met it. */
+  giveUp(phase: TxnPhase | null, error: Failure): void {
+    const failed = this.all.findLast((each) => each.phase !== 'rollback' && each.phase !== 'cleanup');
+    if (failed === undefined) this.fail(phase, error);
+    else failed.error ??= error;
+  }
+
+  get rows(): WaterfallRow[] {
+    const groups = groupsOf(this.all, ({ phase, error }) => `${phase} ${error?.join()}`);
+    return groups.flatMap((attempts) => {
+      const [{ phase, error }] = attempts;
+      const stretches = attempts.flatMap((each) => each.stretches);
+      // The last attempt of a raw write is usually its only one, so each of its waits gets a row.
+      const rows = phase === null && error === null ? groupsOf(stretches, ({ wait }) => wait) : [stretches];
+      return rows.map((own) => ({
+        phase,
+        error,
+        count: attempts.length,
+        stores: [...new Set(own.flatMap(({ stores }) => stores))].sort(),
+        bars: barsOf(own),
+        obstacle: longestObstacle(own),
+      }));
+    });
+  }
+
+  get obstacle(): Obstacle | null {
+    return longestObstacle(this.all.flatMap(({ stretches }) => stretches));
+  }
+
+  private begin(phase: TxnPhase | null): Attempt {
+    const attempt = { phase, error: null, stretches: [] };
+    this.all.push(attempt);
+    return attempt;
+  }
+}
+
+function barsOf(stretches: Attempt['stretches']): Bar[] {
+  const bars: Bar[] = [];
+  for (const { wait, from, to } of stretches) {
+    const last = bars.at(-1);
+    if (last?.is === wait && last.to === from) bars[bars.length - 1] = { ...last, to };
+    else bars.push({ is: wait, from, to });
+  }
+  return bars;
+}
+
+function longestObstacle(stretches: Attempt['stretches']): Obstacle | null {
+  const met = stretches.flatMap(({ found, from, to }) =>
+    found === null ? [] : { says: found.says, chain: found.chain, us: to - from },
+  );
+  // A store can stay in the way after the election, but the Region has a leader by then.
+  const alike = groupsOf(met, (each) => `${each.says.join()} ${linkOf(each, 'via.leader')?.[1]}`);
+  const totals = alike.map((group) => ({ ...group[0], us: group.reduce((sum, { us }) => sum + us, 0) }));
+  return totals.sort((a, b) => b.us - a.us)[0] ?? null;
+}
+
+/** In the order of their first members. */
+function groupsOf<T>(all: readonly T[], keyOf: (each: T) => string): [T, ...T[]][] {
+  const groups = new Map<string, [T, ...T[]]>();
+  for (const each of all) {
+    const group = groups.get(keyOf(each));
+    if (group === undefined) groups.set(keyOf(each), [each]);
+    else group.push(each);
+  }
+  return [...groups.values()];
+}

@@ -1,0 +1,145 @@
+import { must } from '../../base/assert.ts';
+import type { AwaitedReply } from '../../model/awaited.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { TxnPhase } from '../../model/txn.ts';
+import type { Waterfall, WriteId } from '../../model/waterfall.ts';
+import { ofAwaited } from '../causes/awaited.ts';
+import type { Found } from '../causes/finding.ts';
+import { ofProcess } from '../causes/obstacles.ts';
+import { Present } from '../causes/present.ts';
+import type { EngineCore } from '../core.ts';
+import type { WriteEvent } from '../outcome/service.ts';
+import type { Run } from '../run/run.ts';
+import { clientActor, clientProcesses } from '../servers/clients.ts';
+import { Attempts } from './attempts.ts';
+import type { Activity } from './attempts.ts';
+import { Waits } from './waits.ts';
+
+/** Finding an obstacle reads every Region, so within one wait it is repeated only once the write is older by this share. */
+const SAMPLE_SHARE = 0.01;
+const SAMPLE_MIN_US = 100;
+
+type Progress = { -readonly [K in keyof Omit<Waterfall, 'rows' | 'obstacle'>]: Waterfall[K] };
+
+/** Replays one write on a copy of the run, and notes between any two items what it waits for. */
+export class WriteReplay {
+  private readonly run: Run;
+  private readonly waits: Waits;
+  private readonly attempts = new Attempts();
+  private write: Progress | null = null;
+  private thread: ReturnType<typeof threadOf> | null = null;
+  private phase: TxnPhase | null = null;
+  private sample: (Pick<Activity, 'wait' | 'found'> & { readonly until: SimTime }) | null = null;
+
+  constructor(
+    core: EngineCore,
+    private readonly id: WriteId,
+  ) {
+    this.waits = new Waits(id.request);
+    this.run = core.copyAt(id.at - 1);
+    this.run.onWrite = (event) => this.noteWrite(event);
+    this.run.listener = (record) => this.note(record);
+  }
+
+  /** Runs at most `itemsMax` items; true once there is nothing more to find out up to `until`. */
+  advance(until: SimTime, itemsMax: number): boolean {
+    const { run } = this;
+    for (let i = 0; i < itemsMax; i++) {
+      const { write } = this;
+      const { nextAt } = run;
+      if (write === null ? nextAt > this.id.at : write.ending !== null) return true;
+      const to = Math.min(nextAt, until);
+      if (write !== null && to > write.to) {
+        this.attempts.spend(this.activityUntil(to), write.to, to);
+        write.to = to;
+      }
+      if (nextAt > until || !run.step()) return true;
+    }
+    return false;
+  }
+
+  /** Null if the run has no such write. */
+  get waterfall(): Waterfall | null {
+    const { rows, obstacle } = this.attempts;
+    return this.write && { ...this.write, rows, obstacle };
+  }
+
+  private noteWrite(event: WriteEvent): void {
+    const { request, at } = this.id;
+    if (event.request !== request) return;
+    if (event.is === 'began' && event.at === at)
+      this.write = {
+        request,
+        at,
+        op: event.op,
+        key: event.key,
+        to: at,
+        retries: 0,
+        ending: null,
+        error: null,
+      };
+    if (event.is === 'ended' && this.write?.ending === null) this.write.ending = event.how;
+  }
+
+  private note(record: TraceRecord): void {
+    const { write } = this;
+    const { event } = record;
+    if (write?.ending !== null) return;
+    this.waits.note(record);
+    if (!('request' in event) || event.request !== write.request) return;
+    switch (event.kind) {
+      case 'client.retried':
+        write.retries++;
+        return this.attempts.fail(this.phase, event.error);
+      case 'client.failed':
+      case 'client.unknown':
+      case 'txn.aborted':
+      case 'txn.unknown':
+        write.error = event.error;
+        return this.attempts.giveUp(this.phase, event.error);
+      default:
+    }
+  }
+
+  private activityUntil(to: SimTime): Activity {
+    const { request, at } = this.id;
+    this.thread ??= threadOf(request, this.run);
+    const { client, actor, slot } = this.thread;
+    const awaited = actor.awaited(slot);
+    if (this.write?.op === 'txn')
+      this.phase = actor.transactions().find((txn) => txn.request === request)?.phase ?? 'start-ts';
+    const wait = this.waits.kindOf(awaited);
+    if (this.sample?.wait !== wait || to > this.sample.until)
+      this.sample = {
+        wait,
+        found: this.obstacleTo(client, awaited),
+        until: to + Math.max(SAMPLE_MIN_US, SAMPLE_SHARE * (to - at)),
+      };
+    return {
+      phase: this.phase,
+      wait,
+      stores: awaited.flatMap((each) => (each.on === 'region' ? (each.store ?? []) : [])),
+      found: this.sample.found,
+    };
+  }
+
+  private obstacleTo(client: ProcessId, awaited: readonly AwaitedReply[]): Found {
+    const present = new Present(this.run);
+    const found = ofProcess(client, present) ?? ofAwaited(client, awaited, present);
+    // The bars show these two, and they happen in a healthy cluster too.
+    return found?.says[0] === 'cause.backoff' || found?.says[0] === 'cause.applying' ? null : found;
+  }
+}
+
+function threadOf(request: number, { world }: Run) {
+  const threads = clientProcesses(world).flatMap((process) => {
+    const actor = clientActor(process);
+    return actor.busyThreads().map(({ slot }) => ({ client: process.id, actor, slot }));
+  });
+  return must(
+    threads.find(({ slot }) => slot.request === request),
+    'thread of a write that is under way',
+  );
+}

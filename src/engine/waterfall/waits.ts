@@ -1,0 +1,59 @@
+import type { AwaitedReply } from '../../model/awaited.ts';
+import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import { WAITS } from '../../model/waterfall.ts';
+import type { WaitKind } from '../../model/waterfall.ts';
+import { commitsEntry } from '../experiment/write-steps.ts';
+import type { ProposedEntry } from '../experiment/write-steps.ts';
+import { storeProcess } from '../servers/stores.ts';
+
+interface Progress {
+  readonly store: ProcessId;
+  readonly at: SimTime;
+  readonly is: WaitKind;
+  readonly entry?: ProposedEntry | undefined;
+}
+
+/** Tells what a request waits for. Its client knows what it has sent, and the trace how far the stores have come with that. */
+export class Waits {
+  private readonly progress = new Map<RegionId, Progress>();
+
+  constructor(private readonly request: number) {}
+
+  note({ at, event }: TraceRecord): void {
+    if (event.kind === 'raft.committed') {
+      const known = this.progress.get(event.region);
+      if (known?.entry !== undefined && commitsEntry(event, known.entry))
+        this.progress.set(event.region, { ...known, is: 'reply' });
+    }
+    if (!('request' in event) || event.request !== this.request) return;
+    if (event.kind === 'txn.waits') this.reach(event, at, 'lock');
+    else if ('term' in event && 'index' in event && event.kind !== 'txn.heart-beat-proposed')
+      this.reach(event, at, 'raft', event);
+  }
+
+  kindOf(awaited: readonly AwaitedReply[]): WaitKind {
+    const kinds = new Set(awaited.map((each) => this.kindOfOne(each)));
+    // A call without a route has no store either, but does not back off.
+    if (kinds.has('pd')) kinds.delete('backoff');
+    return WAITS.find((kind) => kinds.has(kind)) ?? 'backoff';
+  }
+
+  private kindOfOne(awaited: AwaitedReply): WaitKind | null {
+    if (awaited.on === 'pd' || awaited.on === 'lock') return awaited.on;
+    if (awaited.on !== 'region') return null;
+    if (awaited.store === null) return 'backoff';
+    const known = this.progress.get(awaited.region);
+    return known?.store === awaited.store && known.at >= awaited.sentAt ? known.is : 'request';
+  }
+
+  private reach(
+    { region, store }: { region: RegionId; store: StoreId },
+    at: SimTime,
+    is: WaitKind,
+    entry?: ProposedEntry,
+  ): void {
+    this.progress.set(region, { store: storeProcess(store), at, is, entry });
+  }
+}
