@@ -45,6 +45,13 @@ export async function watchCanvases(page: Page | BrowserContext): Promise<void> 
   });
 }
 
+/** The texts that the stage has painted, in the pixels of its canvas. */
+export function paintedTexts(page: Page): Promise<Box[]> {
+  return page
+    .locator('.stage canvas')
+    .evaluateAll((all: Lettered[]) => all.flatMap(({ texts = [] }) => texts));
+}
+
 /** A test with `watchCanvases`. Playwright gives these tests a worker of their own, so no other test gets the patched canvases. */
 export const canvasTest = test.extend({
   sharedPage: [

@@ -150,7 +150,7 @@ test('the clocks can be switched to HLC, and a new leader then advances its own'
   await openFirst(page, '10s');
   await button(page, /^HLC/).click();
   await expect(page.getByText('HLC: physical · logical')).toBeVisible();
-  await expect(page.getByText('Each store counts on its own clock.')).toBeVisible();
+  await expect(page.getByText('Each store counts on from PD’s time.')).toBeVisible();
   await expect(caption(page)).toContainText('Your turn');
   expect((await frameOf(page)).at).toBe(10_000_000);
   await clickAndSeek(page, /^Move leader/, '12s');

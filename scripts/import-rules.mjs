@@ -63,7 +63,7 @@ const UI_ROWS = [
   ['story'],
   ['breaking'],
   ['lesson'],
-  ['messages', 'rules', 'compare', 'script', 'servers', 'heat'],
+  ['messages', 'rules', 'compare', 'script', 'servers', 'heat', 'waterfall'],
   ['dock', 'hunt', 'layouts', 'course', 'builder', 'share', 'help'],
   ['shell'],
 ].map((row) => row.map((name) => `${UI}${name}/`));

@@ -93,6 +93,10 @@ test('the clicks of the tutorial', async ({ page }) => {
   await keep(page, 'split');
   await demo.choose('store:1', /^Kill/);
   await keep(page, 'kill');
+  await page.getByRole('button', { name: 'Slowest write' }).click();
+  await page.getByRole('list', { name: 'Where the time went' }).waitFor();
+  await keep(page, 'waterfall', page.locator('.waterfall'));
+  await page.getByRole('button', { name: 'Tools' }).click();
   const { at } = (await demo.raftide.commands()).at(-1) ?? { at: 0 };
   await demo.seek(`${at + 0.8}s`);
   await keep(page, 'back');

@@ -17,7 +17,7 @@ export function tellOnStage(says: Statement, frame: Pick<Frame, 'azs' | 'tables'
   return withZoneNames(withAccountNames(words), frame);
 }
 
-function withAccountNames(words: string): string {
+export function withAccountNames(words: string): string {
   return words.replaceAll(/“([^“”]+)”/g, (quoted, key: string) => {
     const record = parseRecordKey(key);
     return record?.table === ACCOUNTS.id ? say.txn.account(record.handle) : quoted;

@@ -1,6 +1,7 @@
 import type { FlightRow, Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
+import type { WriteId } from '../../model/waterfall.ts';
 
 /** Makes and reads references to things of the scene (`region:3`, `peer:3@2`, `store:2` …). */
 export const refTo = {
@@ -16,6 +17,7 @@ export const refTo = {
   /** By its name, or else its start ts. */
   txn: ({ name, startTs }: { readonly name: string | null; readonly startTs: number }): EntityRef =>
     `txn:${name ?? startTs}`,
+  write: ({ request, at }: WriteId): EntityRef => `write:${request}@${at}`,
   message: (id: number): EntityRef => `message:${id}`,
   zone: (id: string): EntityRef => `az:${id}`,
   link: (a: string, b: string): EntityRef => `link:${a}/${b}`,
@@ -59,6 +61,11 @@ export function processOf(ref: EntityRef | null, frame: Frame | null): ProcessId
 /** The name or start ts of the transaction that a reference is about; null for other things. */
 export function txnOf(ref: EntityRef | null): string | null {
   return /^txn:(.+)$/.exec(ref ?? '')?.[1] ?? null;
+}
+
+export function writeOf(ref: EntityRef | null): WriteId | null {
+  const match = /^write:(\d+)@(\d+)$/.exec(ref ?? '');
+  return match && { request: Number(match[1]), at: Number(match[2]) };
 }
 
 /** The materialized view that a reference names, with its cluster; null for other things, and for a view that is gone. */

@@ -96,8 +96,6 @@ interface Dots extends Common {
 interface Mark extends Common, Stroke {
   readonly is: 'mark';
   readonly at: SimTime;
-  /** Makes it a tick of this length on the plot's lower edge. */
-  readonly tickPx?: number;
 }
 
 /** A horizontal line at a value. */

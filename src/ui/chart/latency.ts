@@ -117,7 +117,8 @@ function climbTo(end: Sample, medianUs: number | null): Sample[] {
   });
 }
 
-function endOf(write: WriteRow, now: SimTime): Sample {
+/** Where a write's dot stands. */
+export function endOf(write: WriteRow, now: SimTime): Sample {
   const value = latencyOf(write, now);
   return { at: write.at + value, value };
 }

@@ -59,7 +59,7 @@ function layerShapes(layer: PlotLayer, plot: Plot, axis: TimeAxis): Shape | Shap
     case 'dots':
       return { ...layer, is: 'circles', points: layer.samples.map(pointOf) };
     case 'mark':
-      return vertical(xOf(axis, layer.at), box.y + box.h - (layer.tickPx ?? box.h), box.y + box.h, layer);
+      return vertical(xOf(axis, layer.at), box.y, box.y + box.h, layer);
     case 'level':
       return horizontal(box.x, box.x + box.w, yOf(plot, layer.value), layer);
     case 'label': {

@@ -4,12 +4,20 @@ import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
+import { writeOf } from '../base/refs.ts';
+
+const InspectorPanel = late(async () => (await import('../panels/inspector-panel.tsx')).InspectorPanel);
+const WaterfallPanel = late(async () => (await import('../waterfall/waterfall-panel.tsx')).WaterfallPanel);
+
+function Inspector() {
+  return useUi(({ selection }) => writeOf(selection) === null) ? <InspectorPanel /> : <WaterfallPanel />;
+}
 
 const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
   checks: late(async () => (await import('../panels/checks-panel.tsx')).ChecksPanel),
   log: late(async () => (await import('../panels/log-panel.tsx')).LogPanel),
   messages: late(async () => (await import('../messages/messages-tool.tsx')).MessagesTool),
-  inspector: late(async () => (await import('../panels/inspector-panel.tsx')).InspectorPanel),
+  inspector: Inspector,
   rules: late(async () => (await import('../rules/rules-tool.tsx')).RulesTool),
   variant: late(async () => (await import('../compare/variant-tool.tsx')).VariantTool),
   script: late(async () => (await import('../script/script-tool.tsx')).ScriptTool),

@@ -6,6 +6,7 @@ import { effectOn } from './effect.ts';
 import { figureWords } from './figure-words.ts';
 
 export interface ClickRow {
+  readonly id?: FigureId;
   readonly name: string;
   readonly cells: readonly [withIt: string, withoutIt: string];
   /** Its difference has been confirmed. */
@@ -27,7 +28,7 @@ function writeRows(experiment: ExperimentState): ClickRow[] {
   const direction = service === undefined ? Number(isRetryNews) : Math.sign(service.b - service.a);
   const row = (name: string, id: FigureId): ClickRow => {
     const cells = [figureWords(id, a[id]), figureWords(id, b[id])] as const;
-    return { name, cells, isLit: cells[0] !== cells[1] && ((a[id] ?? 0) - (b[id] ?? 0)) * direction > 0 };
+    return { id, name, cells, isLit: cells[0] !== cells[1] && ((a[id] ?? 0) - (b[id] ?? 0)) * direction > 0 };
   };
   const slowest = row(words.slowest, 'slowestWriteMs');
   if (hasFailures)

@@ -13,7 +13,7 @@ import { toSparse } from '../../scenario/document/sparse.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { SELECTION } from '../../scenario/link/viewpoint.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
-import { messageOf, processOf, regionOf } from '../base/refs.ts';
+import { messageOf, processOf, regionOf, writeOf } from '../base/refs.ts';
 import { tracedFrom } from '../narration/script.ts';
 import type { UiState } from './store.ts';
 
@@ -103,7 +103,12 @@ export function withEditedCaption(telling: Telling, id: string, change: Partial<
 
 /** What a caption points at while this is selected. A message is gone too soon. */
 export function pointsOf(selection: EntityRef | null): EntityRef | undefined {
-  if (selection === null || messageOf(selection) !== null || !SELECTION.test(selection)) return undefined;
+  if (
+    selection === null ||
+    (messageOf(selection) ?? writeOf(selection)) !== null ||
+    !SELECTION.test(selection)
+  )
+    return undefined;
   // The stage knows a capture by its process.
   return selection.replace(/^capture:/, 'process:');
 }

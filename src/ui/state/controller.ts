@@ -35,6 +35,8 @@ import type { Turn } from './turns.ts';
 import { stepped } from './versions.ts';
 import type { Commands, Step } from './versions.ts';
 import { awaitsPair } from './pair.ts';
+import type { WriteId } from '../../model/waterfall.ts';
+import { withTool } from './tools.ts';
 
 /** A link's first portion is long, so that the worker does not wait while the page mounts its panes. */
 const BUDGET_OPENING_MS = 600;
@@ -375,12 +377,26 @@ export class Controller {
       lastRegion: frame?.regions.find(({ id }) => id === regionOf(ref)) ?? lastRegion,
       inspection: null,
       inspectionBefore: null,
+      waterfall: null,
     }));
     this.refresh();
   }
 
+  /** Selects a write, and opens its waterfall. */
+  explainWrite(write: WriteId): void {
+    this.pause();
+    this.store.setState(withTool('inspector'));
+    this.select(refTo.write(write));
+  }
+
+  async explainSlowestWrite(from: SimTime, to: SimTime): Promise<void> {
+    const { run } = this;
+    const write = await this.engine.slowestWrite(from, to);
+    if (write !== null && run === this.run) this.explainWrite(write);
+  }
+
   /** Selects the transaction that a write of the journal was. Of several attempts, that is the last. */
-  async selectTxnOf({ request, until }: WriteRow): Promise<void> {
+  async selectTxnOf({ request, until }: Pick<WriteRow, 'request' | 'until'>): Promise<void> {
     const before = until ?? Math.floor(this.store.getState().cursor);
     const { records } = await this.engine.trace({
       ...LIVES_FILTER,
@@ -395,6 +411,12 @@ export class Controller {
       this.select(
         refTo.txn({ name: begun.says[0] === 'bank.named' ? begun.says[1] : null, startTs: begun.startTs }),
       );
+  }
+
+  /** Shows a transaction on the stage, as it stood when it ended. */
+  async followTxnOf(write: Pick<WriteRow, 'request' | 'until'>): Promise<void> {
+    if (write.until !== null) await this.seek(write.until);
+    await this.selectTxnOf(write);
   }
 
   setLogFilter(change: Partial<LogFilter>): void {

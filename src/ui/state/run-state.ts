@@ -26,6 +26,7 @@ import type { Commands, Versions } from './versions.ts';
 import type { OpenLog } from '../subjects/open-log.ts';
 import type { Compared } from '../subjects/sides.ts';
 import type { TxnLife } from '../../model/txn-life.ts';
+import type { Waterfall } from '../../model/waterfall.ts';
 
 export interface Notice {
   readonly id: number;
@@ -76,6 +77,8 @@ export interface RunState extends Choices {
   readonly inspection: Inspection | null;
   /** The same thing before the last step, for what changed. */
   readonly inspectionBefore: Inspection | null;
+  /** Of the selected write; null until it has been replayed, and `missing` if the run has had no such write. */
+  readonly waterfall: Waterfall | 'missing' | null;
   readonly series: SeriesWindow | null;
   /** A design's run beside its baseline, as last measured; and whether that is being done now. */
   readonly comparison: Compared | null;
@@ -160,6 +163,7 @@ export const NO_RUN: RunState = {
   focus: null,
   inspection: null,
   inspectionBefore: null,
+  waterfall: null,
   series: null,
   comparison: null,
   isComparing: false,

@@ -20,6 +20,9 @@ import type { Point } from '../base/geometry.ts';
 import { clicksIn } from '../narration/episode.ts';
 import { clickRows } from '../narration/click-table.ts';
 import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
+import { framedLesson } from '../state/lesson.ts';
+import { brokenRuleOf } from '../state/screen.ts';
+import type { UiState } from '../state/store.ts';
 
 const CurvesCard = late(async () => (await import('./curves-card.tsx')).CurvesCard);
 
@@ -47,13 +50,16 @@ export function ChartControls({
   const { experiment, cursor } = state;
   const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
   const compared = narrative.compares && isMarked && !isStale && !layout.showsReads ? experiment : null;
-  const { medianUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
+  const { medianUs, slowestUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
   const pickAt = (point: Point) => {
-    const write = painter.txnAt(point);
-    return (
-      write && (() => void controller.seek(write.until ?? cursor).then(() => controller.selectTxnOf(write)))
-    );
+    const write = painter.writeAt(point);
+    if (canExplain(state)) return write && (() => controller.explainWrite(write));
+    return write?.op === 'txn' ? () => void controller.followTxnOf(write) : undefined;
   };
+  const explainSlowest =
+    canExplain(state) && slowestUs > 0
+      ? () => void controller.explainSlowestWrite(painter.window.from, cursor)
+      : null;
   return (
     <>
       <Seeker
@@ -66,7 +72,7 @@ export function ChartControls({
         range={{ from: 0, to: state.untilUs }}
         stepUs={KEY_STEP_US * scenario.rate}
         leavesFocus
-        pickAt={props.txns && pickAt}
+        pickAt={pickAt}
         onGrab={() => {
           controller.pause();
           store.setState({ heldWindow: painter.window });
@@ -79,7 +85,7 @@ export function ChartControls({
         <CardButton
           open={isChoosing}
           setOpen={setChoosing}
-          card={(card) => <CurvesCard {...card} />}
+          card={(card) => <CurvesCard {...card} onExplain={explainSlowest} />}
           className="chart-title"
           title={say.latency.choose}
           style={titlePlace}
@@ -105,6 +111,11 @@ export function ChartControls({
   );
 }
 
+/** A waterfall needs the dock, which a lesson's frame and a broken rule do not have. */
+function canExplain(state: UiState): boolean {
+  return framedLesson(state) === null && brokenRuleOf(state.screen) === null;
+}
+
 /** A design beside its baseline; else the run with and without a click; else a legend, by default that of messages. */
 function Below({
   experiment,
@@ -122,13 +133,11 @@ function Below({
   return experiment === null ? (legend ?? <Legend />) : <Comparison experiment={experiment} {...props} />;
 }
 
-function Comparison({
-  experiment,
-  changefeed,
-  state: { episode, cursor },
-}: RowProps & { experiment: ExperimentState }) {
+function Comparison({ experiment, changefeed, state }: RowProps & { experiment: ExperimentState }) {
+  const { controller } = usePage();
+  const { episode, cursor } = state;
   const words = say.story.table;
-  const { at } = experiment.latest.with;
+  const { at, slowestWriteMs } = experiment.latest.with;
   const heads =
     cursor - at > OUTDATED_US
       ? words.first(at - (episode?.from ?? 0))
@@ -143,9 +152,21 @@ function Comparison({
         </tr>
       </thead>
       <tbody>
-        {clickRows(experiment, changefeed).map(({ name, cells: [withIt, withoutIt], isLit }) => (
+        {clickRows(experiment, changefeed).map(({ id, name, cells: [withIt, withoutIt], isLit }) => (
           <tr key={name}>
-            <th scope="row">{name}</th>
+            <th scope="row">
+              {id === 'slowestWriteMs' && slowestWriteMs !== null && canExplain(state) ? (
+                <button
+                  type="button"
+                  title={say.story.chart.explainSlowest}
+                  onClick={() => void controller.explainSlowestWrite(episode?.from ?? 0, at)}
+                >
+                  {name}
+                </button>
+              ) : (
+                name
+              )}
+            </th>
             <td data-lit={isLit || undefined}>{withIt}</td>
             <td>{withoutIt}</td>
           </tr>

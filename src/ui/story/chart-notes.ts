@@ -50,16 +50,29 @@ export function fitLabels(pen: Pen, plot: Plot, axis: TimeAxis, notes: readonly 
   const isInside = (x: number) => x >= plot.box.x && x <= plot.box.x + plot.box.w;
   const fit = (layer: PlotLayer): PlotLayer | [] => {
     if (layer.is !== 'label') return layer;
-    const [x, y] = [xOf(axis, layer.sample.at), yOf(plot, layer.sample.value) + layer.offset.y];
     const align = layer.align === 'right' ? 'left' : 'right';
     const mirrored: typeof layer = { ...layer, align, offset: { ...layer.offset, x: -layer.offset.x } };
     const fitting = [layer, mirrored].find((label) => {
-      const box = boxOf(pen, { ...label, is: 'text', x: x + label.offset.x, y });
+      const box = labelBox(pen, label, plot, axis);
       return [box.x, box.x + box.w].every(isInside) && !notes.some((note) => overlaps(grown(note, 2), box));
     });
     return fitting ?? [];
   };
   return { ...plot, layers: plot.layers.flatMap(fit) };
+}
+
+export function labelBoxes(pen: Pen, plot: Plot, axis: TimeAxis): Rect[] {
+  return plot.layers.flatMap((layer) => (layer.is === 'label' ? labelBox(pen, layer, plot, axis) : []));
+}
+
+function labelBox(pen: Pen, label: PlotLayer & { is: 'label' }, plot: Plot, axis: TimeAxis): Rect {
+  const { sample, offset } = label;
+  return boxOf(pen, {
+    ...label,
+    is: 'text',
+    x: xOf(axis, sample.at) + offset.x,
+    y: yOf(plot, sample.value) + offset.y,
+  });
 }
 
 function titleBox(pen: Pen, layout: StageLayout): Rect {

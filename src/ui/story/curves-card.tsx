@@ -13,7 +13,7 @@ import { FloatingCard } from '../widgets/floating-card.tsx';
 import { AxisSwitch } from './axis-switch.tsx';
 
 /** What can be added to the chart, each with its value at the playhead. */
-export function CurvesCard(place: CardPlace) {
+export function CurvesCard({ onExplain, ...place }: CardPlace & { onExplain: (() => void) | null }) {
   const { store } = usePage();
   const colours = useColours();
   const { series, seriesOn, showsWholeRun, at } = useUi((state) => ({
@@ -66,6 +66,18 @@ export function CurvesCard(place: CardPlace) {
           .map((id) => `${figure(id, (perS) => perS.toFixed(perS < 10 ? 1 : 0))} ${say.series[id]}`)
           .join(' · ')}
       </p>
+      {onExplain !== null && (
+        <button
+          type="button"
+          className="btn mt-2 mb-1 w-full"
+          onClick={() => {
+            place.onClose();
+            onExplain();
+          }}
+        >
+          {say.story.chart.explainSlowest}
+        </button>
+      )}
     </FloatingCard>
   );
 }

@@ -22,9 +22,10 @@ import { curveOf } from '../stage/scene.ts';
 import type { PaintContext, Scene } from '../stage/scene.ts';
 import { surfaceOf } from '../stage/surfaces.ts';
 import { addedLayers, highestOf } from './added-curves.ts';
-import { episodeNotes } from '../chart/stage-notes.ts';
+import { endOf } from '../chart/latency.ts';
+import { commandNotes } from './command-notes.ts';
 import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
-import { fitLabels, spaceNotes } from './chart-notes.ts';
+import { boxOf, fitLabels, labelBoxes, spaceNotes } from './chart-notes.ts';
 import { designPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
 import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
@@ -45,6 +46,7 @@ export interface Fetched {
 
 const USUAL_LAG_US = 1_200_000;
 const REACH_PX = 6;
+const FINGER_PX = 12;
 
 /** Paints everything that moves on the stage and its chart. Between pictures it remembers only what makes motion smooth. */
 export class StagePainter {
@@ -56,6 +58,8 @@ export class StagePainter {
   /** The writes that were dots in the last picture, and where the latency plot stood. */
   private dots: {
     readonly writes: readonly WriteRow[];
+    readonly now: number;
+    readonly reachPx: number;
     readonly plot: Plot;
     readonly axis: TimeAxis;
   } | null = null;
@@ -119,24 +123,25 @@ export class StagePainter {
     if (layout.hasChart)
       paintChart(context, window, (axis) => {
         const plots = (shown?.readPlots ?? writePlots)(context, axis, depthScale(depthUs, goalUs), ease);
-        if (txns === null || shown !== null) {
-          this.dots = null;
-          return plots;
-        }
-        const plot = plots.find(({ box }) => box === layout.latency);
-        this.dots = plot === undefined ? null : { writes: state.journal?.writes ?? [], plot, axis };
-        return txns.withTxnLayers(context, axis, plots);
+        const plot = shown === null ? plots.find(({ box }) => box === layout.latency) : undefined;
+        const reachPx = layout.isStacked ? FINGER_PX : REACH_PX;
+        this.dots =
+          plot === undefined ? null : { writes: state.journal?.writes ?? [], now, reachPx, plot, axis };
+        return txns === null || shown !== null ? plots : txns.withTxnLayers(context, axis, plots);
       });
   }
 
-  /** The transaction whose dot is nearest to a point of the stage, if one is within reach. */
-  txnAt({ x, y }: Point): WriteRow | undefined {
+  /** The write whose dot is nearest to a point of the stage, if one is within reach. */
+  writeAt({ x, y }: Point): WriteRow | undefined {
     if (this.dots === null) return undefined;
-    const { writes, plot, axis } = this.dots;
-    const distanceOf = ({ op, at, until }: WriteRow) =>
-      op === 'txn' && until !== null ? Math.hypot(xOf(axis, until) - x, yOf(plot, until - at) - y) : Infinity;
+    const { writes, now, reachPx, plot, axis } = this.dots;
+    if (y < plot.box.y || y > plot.box.y + plot.box.h) return undefined;
+    const distanceOf = (write: WriteRow) => {
+      const { at, value } = endOf(write, now);
+      return Math.hypot(xOf(axis, at) - x, yOf(plot, value) - y);
+    };
     return writes
-      .filter((write) => distanceOf(write) <= REACH_PX)
+      .filter((write) => write.at <= now && distanceOf(write) <= reachPx)
       .sort((a, b) => distanceOf(a) - distanceOf(b))[0];
   }
 
@@ -205,7 +210,12 @@ function paintChart(context: PaintContext, window: TimeWindow, plotsOn: (axis: T
   };
   const { plots, boxes } = spaceNotes(context, layout, plotsOn(axis));
   const placed = plots.map((plot) => fitLabels(context, plot, axis, boxes));
-  const cursor = { at: now, colour: colours.ink, width: 1.3, avoids: boxes };
+  const names = commandNotes(context, axis, [
+    ...boxes,
+    ...placed.flatMap((plot) => labelBoxes(context, plot, axis)),
+  ]);
+  const avoids = [...boxes, ...names.map((name) => boxOf(context, name))];
+  const cursor = { at: now, colour: colours.ink, width: 1.3, avoids };
   paintShapes(context, shapesOf({ plots: placed, axis, cursor }, colours));
-  paintShapes(context, episodeNotes(context, axis));
+  paintShapes(context, names);
 }

@@ -121,8 +121,9 @@ export const stage = {
     noWrites: 'no writes',
     testWrite: (us: number) => `test write: ${brief(us)}`,
     thisWrite: (us: number) => `this write: ${brief(us)}`,
-    /** The first words of an action are enough beside its line. */
-    mark: (opening: string) => opening.replace(/( in two| of Region .*)?\.$/, ''),
+    actions: (actions: number) => `${actions} actions`,
+    refused: (name: string) => `${name}: refused`,
+    explainSlowest: 'Explain the slowest write',
     ghost: (isMine: boolean, clicks: number, isDeath: boolean) => {
       if (isMine) return `without your ${clicks === 1 ? 'click' : `${clicks} clicks`}`;
       return isDeath ? 'without the crash' : 'without it';
@@ -158,7 +159,7 @@ export const stage = {
     short: { 'batch-tso': 'ts from PD', hlc: 'HLC' },
     differs: {
       'batch-tso': 'Stores fetch timestamps from PD in batches. A new leader waits for a fresh batch.',
-      hlc: 'Each store counts on its own clock. A new leader moves it past the Region’s last write.',
+      hlc: 'Each store counts on from PD’s time. A new leader moves past the Region’s last write.',
     },
   },
   verbs: {

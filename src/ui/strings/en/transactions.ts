@@ -56,7 +56,7 @@ export const transactions = {
       deadlock: 'deadlock',
     },
     legend: {
-      title: 'Locks · click one, or a dot, to follow it',
+      title: 'Locks · click one to follow it',
       hollow: 'pessimistic: stops writers',
       solid: 'prewritten: also holds the tide',
       primary: 'primary',

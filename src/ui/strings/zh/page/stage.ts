@@ -117,7 +117,9 @@ export const stage: Said<typeof english> = {
     noWrites: '没有写入',
     testWrite: (us) => `测试写入：${brief(us)}`,
     thisWrite: (us) => `这次写入：${brief(us)}`,
-    mark: (opening) => opening.replace(/。$/, ''),
+    actions: (actions) => `${actions} 次操作`,
+    refused: (name) => `${name}：被拒绝`,
+    explainSlowest: '解释最慢的写入',
     ghost: (isMine, clicks, isDeath) => {
       if (isMine) return `不做你的${clicks === 1 ? '' : ` ${clicks} 次`}操作时`;
       return isDeath ? '不宕机时' : '未发生时';
@@ -152,7 +154,7 @@ export const stage: Said<typeof english> = {
     short: { 'batch-tso': 'PD 授时', hlc: 'HLC' },
     differs: {
       'batch-tso': 'store 从 PD 批量获取时间戳。新 leader 取到新的一批后才能写入。',
-      hlc: '各 store 用本地时钟生成时间戳。新 leader 先把时钟推进到 Region 的最后一次写入之后。',
+      hlc: '时间戳的物理部分来自 PD，各 store 自行计数。新 leader 先把时钟推进到 Region 的最后一次写入之后。',
     },
   },
   verbs: {

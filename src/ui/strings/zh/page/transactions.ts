@@ -45,7 +45,7 @@ export const transactions: Said<typeof english> = {
       deadlock: '死锁',
     },
     legend: {
-      title: '锁 · 点击锁或图上的点即可跟踪',
+      title: '锁 · 点击即可跟踪',
       hollow: '悲观锁：阻塞写入',
       solid: 'prewrite 锁：还阻塞水位',
       primary: '主锁',

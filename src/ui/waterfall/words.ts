@@ -1,0 +1,80 @@
+import { linkOf } from '../../model/cause.ts';
+import type { Frame } from '../../model/frame.ts';
+import { formatDuration } from '../../model/time.ts';
+import { durationOf, WAITS } from '../../model/waterfall.ts';
+import type { Obstacle, Waterfall, WaterfallRow } from '../../model/waterfall.ts';
+import { tellOnStage, withAccountNames } from '../base/cause-words.ts';
+import { waterfall as inEnglish } from '../strings/en/waterfall.ts';
+import { brief } from '../strings/format.ts';
+import { tell, waterfallWords } from '../strings/index.ts';
+
+/** An obstacle or an error that cost less than this share of the latency is not the answer. */
+const TELLING_SHARE = 1 / 4;
+const WHOLE_SHARE = 0.95;
+
+type Names = Pick<Frame, 'azs' | 'tables'>;
+
+export const wordsNow = () => waterfallWords(inEnglish);
+
+export function sentenceOf(write: Waterfall, names: Names): string {
+  const { op, key, at, to, ending, retries } = write;
+  const words = wordsNow();
+  const subject = words.subject(op, key === '' ? null : withAccountNames(`“${key}”`));
+  return words.sentence(
+    subject,
+    words.took[ending ?? 'waiting'](formatDuration(to - at)),
+    retries,
+    reasonOf(write, names),
+  );
+}
+
+/** What was in its way, else why it failed, else its costliest error, else its longest wait. */
+function reasonOf(write: Waterfall, names: Names): string | null {
+  const { obstacle, error, rows } = write;
+  const words = wordsNow();
+  const us = write.to - write.at;
+  if (obstacle !== null && obstacle.us >= TELLING_SHARE * us)
+    return words.hindered(
+      obstacle.us >= WHOLE_SHARE * us ? null : brief(obstacle.us),
+      obstacleWords(obstacle, names),
+    );
+  if (error !== null) return tellOnStage(error, names);
+  const lost = longest(
+    rows.flatMap((row) => (row.error === null ? [] : { error: row.error, us: durationOf(row.bars) })),
+  );
+  if (lost !== undefined && lost.us >= TELLING_SHARE * us)
+    return words.lost(formatDuration(lost.us), tell(lost.error));
+  const wait = longest(totalsOf(write));
+  return wait === undefined ? null : words.spent(formatDuration(wait.us), words.waits[wait.is].spent);
+}
+
+/** A slow disk is on a write's path from the start, but does not explain a step that took no time. */
+export function rowReason({ obstacle, error }: WaterfallRow, { at, to }: Waterfall, names: Names): string {
+  if (obstacle === null) return '';
+  return error !== null || obstacle.us > (1 - WHOLE_SHARE) * (to - at) ? obstacleWords(obstacle, names) : '';
+}
+
+function obstacleWords(obstacle: Obstacle, names: Names): string {
+  const region = linkOf(obstacle, 'via.leader')?.[1];
+  const cause = tellOnStage(obstacle.says, names);
+  return region === undefined ? cause : wordsNow().noLeader(cause, region);
+}
+
+export function rowName({ phase, error, bars }: WaterfallRow): string {
+  const words = wordsNow();
+  if (error !== null)
+    return words.failedWith(phase === null ? words.attempt : words.phases[phase], tell(error));
+  return phase === null ? words.steps[bars[0]?.is ?? 'request'] : words.phases[phase];
+}
+
+/** The time of each kind of wait that occurred. */
+export function totalsOf({ rows }: Waterfall) {
+  const bars = rows.flatMap((row) => row.bars);
+  return WAITS.map((is) => ({ is, us: durationOf(bars.filter((bar) => bar.is === is)) })).filter(
+    ({ us }) => us > 0,
+  );
+}
+
+function longest<T extends { readonly us: number }>(all: readonly T[]): T | undefined {
+  return all.toSorted((a, b) => b.us - a.us)[0];
+}

@@ -1,0 +1,190 @@
+import { describe, expect, test } from 'vitest';
+import { must } from '../src/base/assert.ts';
+import { createCore } from '../src/engine/core.ts';
+import type { EngineCore } from '../src/engine/core.ts';
+import { WriteReplay } from '../src/engine/waterfall/replay.ts';
+import type { Action } from '../src/model/command.ts';
+import { latencyOf } from '../src/model/journal.ts';
+import type { TraceRecord } from '../src/model/trace.ts';
+import { durationOf } from '../src/model/waterfall.ts';
+import type { Waterfall, WriteId } from '../src/model/waterfall.ts';
+import { storyOf } from '../src/engine/testing.ts';
+import { sentenceOf, totalsOf } from '../src/ui/waterfall/words.ts';
+import { partOf } from './matrix.ts';
+
+const S = 1_000_000;
+
+/** The engine keeps almost no records, so no answer can come from them. */
+function open(id: string, seed?: number) {
+  const scenario = storyOf(id);
+  const built = createCore(
+    { ...scenario, seed: seed ?? scenario.seed },
+    { history: true, isOpenEnded: true, recordsMax: 64 },
+  );
+  if (!built.ok) throw new Error(built.error);
+  const records: TraceRecord[] = [];
+  built.value.onRecord = (record) => records.push(record);
+  return { core: built.value, records };
+}
+
+function replay(core: EngineCore, id: WriteId): Waterfall | null {
+  const replayed = new WriteReplay(core, id);
+  while (!replayed.advance(core.newest, 50));
+  return replayed.waterfall;
+}
+
+function slowest(core: EngineCore, from = 0): Waterfall {
+  return must(replay(core, must(core.slowestWrite(from, core.at), 'write')), 'waterfall');
+}
+
+/** The slowest write after some actions at 1 s. */
+function after(id: string, forUs: number, ...actions: Action[]) {
+  const { core } = open(id);
+  core.rewrite([{ do: 'continueRun' } as const, ...actions].map((action) => ({ ...action, at: S })));
+  core.advance(S + forUs);
+  const write = slowest(core, S);
+  return { core, write, sentence: sentenceOf(write, core.frame()) };
+}
+
+const STORIES = [
+  'a-store-dies',
+  'txn-bank',
+  'nemesis-tikv',
+  'txn-deadlock',
+  'stuck-lock',
+  'majority-lost',
+  'txn-long-or-large',
+  'h9-cas-order',
+  'dr-store-outage',
+];
+
+describe.each(partOf([1, 2, 3]))('with seed %i', (seed) => {
+  test.each(STORIES)('the parts of a write add up to its latency in %s', (id) => {
+    const { core, records } = open(id, seed);
+    core.advance(9 * S);
+    const all = core
+      .journal(0, core.at)
+      .writes.toSorted((a, b) => latencyOf(b, core.at) - latencyOf(a, core.at));
+    const writes = all.filter((_, i) => i < 4 || i % 100 === 0);
+    expect(writes.length).toBeGreaterThan(1);
+    for (const write of writes) {
+      const { rows, key, retries, ending } = must(replay(core, write), 'waterfall');
+      const until = write.until ?? core.at;
+      const bars = rows.flatMap((row) => row.bars).sort((a, b) => a.from - b.from);
+      expect([...bars.map(({ from }) => from), until]).toEqual([write.at, ...bars.map(({ to }) => to)]);
+      expect([key, retries, ending]).toEqual([
+        write.key,
+        write.retries,
+        write.isAborted ? 'aborted' : write.outcome,
+      ]);
+      const own = records.filter(
+        ({ at, event }) =>
+          'request' in event && event.request === write.request && at > write.at && at <= until,
+      );
+      for (const { at, event } of own) {
+        if (event.kind === 'client.acked') expect(durationOf(bars)).toBe(event.latencyUs);
+        if (event.kind === 'client.retried')
+          expect(rows.map(({ error }) => error)).toContainEqual(event.error);
+        if (event.kind === 'raw.proposed' && retries === 0)
+          expect(bars.find(({ is }) => is === 'raft')?.from).toBe(at);
+      }
+      if (ending === 'acked')
+        expect(rows.reduce((sum, { error, count }) => sum + (error === null ? 0 : count), 0)).toBe(retries);
+    }
+    const worst = slowest(core);
+    expect((worst.to - worst.at) / 1_000).toBeCloseTo(
+      core.summary(0, core.at).figures.slowestWriteMs ?? 0,
+      2,
+    );
+  });
+});
+
+test('a dead store is blamed until the election, and the retries are folded', () => {
+  const { core, records } = open('a-store-dies');
+  core.advance(6 * S);
+  const write = slowest(core);
+  const [, region] =
+    /store 3 is down and Region (\d+) has no leader\.$/.exec(sentenceOf(write, core.frame())) ?? [];
+  const elected = records.find(
+    ({ at, event }) =>
+      at > write.at &&
+      event.kind === 'raft.role-changed' &&
+      event.role === 'leader' &&
+      event.region === Number(region),
+  );
+  expect((write.obstacle?.us ?? 0) / ((elected?.at ?? 0) - write.at)).toBeCloseTo(1, 1);
+  expect(write.retries).toBeGreaterThan(write.rows.length);
+});
+
+test('a dead capture is not blamed', () => {
+  const { write, sentence } = after('a-store-dies', S, { do: 'kill', process: 'capture-b' });
+  expect(write.obstacle).toBeNull();
+  expect(sentence).toMatch(/takes [\d.]+ ms: it spends /);
+});
+
+test('slow disks show in the wait for Raft', () => {
+  const slow = (process: string): Action => ({
+    do: 'fault',
+    id: process,
+    fault: 'slow-disk',
+    with: { process, addUs: 40_000 },
+  });
+  const { write, sentence } = after('a-store-dies', S, slow('store-1'), slow('store-2'));
+  expect(totalsOf(write).find(({ is }) => is === 'raft')?.us).toBeGreaterThan(40_000);
+  expect(sentence).toMatch(/the disk of store [12] is 40 ms slower/);
+});
+
+test('a write without a majority waits, and then fails', () => {
+  const kills = ['store-1', 'store-2'].map((process): Action => ({ do: 'kill', process }));
+  expect(after('a-store-dies', 2 * S, ...kills).sentence).toMatch(/is still waiting after .* are down\.$/);
+  const { core } = after('a-store-dies', 45 * S, ...kills, { do: 'put', key: 'mine', value: 'v' });
+  const own = must(
+    core.journal(S, core.at).writes.find(({ key }) => key === 'mine'),
+    'put',
+  );
+  const failed = must(replay(core, own), 'waterfall');
+  expect(sentenceOf(failed, core.frame())).toMatch(
+    /^The put of “mine” (fails|ends without an answer) after .* are down\.$/,
+  );
+  expect(durationOf(failed.rows.flatMap(({ bars }) => bars))).toBe(latencyOf(own, core.at));
+});
+
+test('a slow link to PD is blamed only for the steps that ask PD', () => {
+  const { core } = open('stuck-lock', 1);
+  core.advance(9 * S);
+  const hindered = slowest(core).rows.filter(({ obstacle }) => obstacle !== null);
+  expect(hindered.map(({ phase }) => phase)).toEqual(['start-ts', 'read', 'commit-ts']);
+});
+
+test('a conflict is shown at the prewrite, not at the rollback', () => {
+  const { core } = open('txn-bank');
+  core.advance(S);
+  const aborted = must(
+    core.journal(S / 2, S).writes.find(({ isAborted }) => isAborted),
+    'conflict',
+  );
+  expect(replay(core, aborted)?.rows.filter(({ error }) => error !== null)).toMatchObject([
+    { phase: 'prewrite', error: ['failure.error', 'WriteConflict'] },
+  ]);
+});
+
+test('a lock wait names its holder', () => {
+  const { core } = open('txn-deadlock');
+  core.advance(4 * S);
+  const write = slowest(core);
+  expect(totalsOf(write).find(({ is }) => is === 'lock')?.us).toBeGreaterThan(0.9 * (write.to - write.at));
+  expect(sentenceOf(write, core.frame())).toMatch(/transaction “(east|west)” .*has locked account/);
+});
+
+test('a replay that keeps up with the run ends like one made afterwards, and changes nothing', () => {
+  const [{ core }, { core: playing }] = [open('a-store-dies'), open('a-store-dies')];
+  core.advance(6 * S);
+  const write = slowest(core);
+  playing.advance(write.at);
+  const replayed = new WriteReplay(playing, write);
+  while (playing.at < core.at)
+    replayed.advance(playing.advance(Math.min(core.at, playing.at + 70_000)).at, Infinity);
+  expect(replayed.waterfall?.rows.map(({ bars }) => bars)).toEqual(write.rows.map(({ bars }) => bars));
+  expect(playing.fingerprint).toBe(core.fingerprint);
+  expect(replay(core, { ...write, at: write.at + 1 })).toBeNull();
+});
