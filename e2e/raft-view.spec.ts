@@ -60,14 +60,14 @@ test('terms, votes, the lease and what the leader knows of each follower are in 
     await expect(
       panel
         .locator('dd')
-        .filter({ hasText: `store ${store}` })
+        .filter({ hasText: new RegExp(`^store ${store}`) })
         .filter({ hasText: /in term \d+/ }),
     ).toBeVisible();
   }
   await expect(
     panel
       .locator('dd')
-      .filter({ hasText: `store ${leader}` })
+      .filter({ hasText: new RegExp(`^store ${leader}`) })
       .filter({ hasText: /in term \d+/ }),
   ).toBeVisible();
   await expect(panel.locator('dd').filter({ hasText: 'lease left' })).toContainText(/\d/);

@@ -17,6 +17,8 @@ export const EXPLANATIONS: {
   'quorum.answered': 'record',
   'raft.agent-changed': 'record',
   'raft.appended': ['kinds'],
+  'raft.role-changed': ['leadStore'],
+  'raft.voted': ['candidateStore'],
   'txn.committed': ['protocol'],
   'txn.rollback-record-proposed': 'record',
   'workload.loaded': 'record',

@@ -26,8 +26,18 @@ export type RaftEvent =
       term: number;
       role: RaftRole;
       lead: PeerId;
+      /** The store of `lead`; 0 if it is not known. It is no part of the fingerprint. */
+      leadStore?: StoreId;
     }
-  | { kind: 'raft.voted'; region: RegionId; store: StoreId; term: number; candidate: PeerId }
+  | {
+      kind: 'raft.voted';
+      region: RegionId;
+      store: StoreId;
+      term: number;
+      candidate: PeerId;
+      /** The store of `candidate`; 0 if it is not known. It is no part of the fingerprint. */
+      candidateStore?: StoreId;
+    }
   /**
    * `store` has decided what to tell `asker`, who counts a majority; `reason` is null for a yes, and `other` is as in a frame's
    * `Answer`. Some refusals are never sent. Left out are the votes granted as the cluster starts, and for reads and CheckLeader every

@@ -31,3 +31,8 @@ export function bytesOf(count: number, unit: string): string {
 export function quoted(value: string | null, none: string): string {
   return value === null ? none : `“${value}”`;
 }
+
+/** A peer is named by its store, unless that is not known. */
+export function peerName(peer: number, store = 0): string {
+  return store === 0 ? `peer ${peer}` : `store ${store}`;
+}

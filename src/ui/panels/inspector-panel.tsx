@@ -1,5 +1,6 @@
 import { ChevronDown, X } from 'lucide-react';
 import { useState } from 'react';
+import type { Frame } from '../../model/frame.ts';
 import type { Inspection } from '../../model/inspection.ts';
 import { withStageNames } from '../../model/log.ts';
 import { wordedInspection } from '../../model/words/worded-inspection.ts';
@@ -7,7 +8,7 @@ import { asLine } from '../base/server-name.ts';
 import type { Offer } from '../offers/offer.ts';
 import { offersFor } from '../offers/offers.ts';
 import { changesBetween } from '../offers/changes.ts';
-import { refTo } from '../base/refs.ts';
+import { refTo, regionOf } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, spoken } from '../strings/index.ts';
 import { Menu } from '../widgets/menu.tsx';
@@ -36,8 +37,8 @@ export function InspectorPanel() {
   if (inspection === null || inspection.ref !== selection) {
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
   }
-  const now = wordedInspection(inspection, spoken());
-  const was = playing || before?.ref !== selection ? null : wordedInspection(before, spoken());
+  const now = worded(inspection, frame);
+  const was = playing || before?.ref !== selection ? null : worded(before, frame);
   const isOwn = ({ about }: Offer): number => Number(about.includes(selection));
   const target = frame.targets.find(({ process }) => refTo.process(process) === selection);
   const changefeed = frame.changefeeds.find(
@@ -75,6 +76,20 @@ export function InspectorPanel() {
       </div>
     </div>
   );
+}
+
+/** Scripts rely on the peer ids in a Region's facts. The page names each peer by its store, as the stage does. */
+function worded(inspection: Inspection, { peers }: Frame): Inspection<string> {
+  const region = regionOf(inspection.ref);
+  const byStore = (words: string, id: string) => {
+    const row = peers.find((each) => each.region === region && each.peer === Number(id));
+    return row === undefined ? words : say.map.storeName(row.store);
+  };
+  const { facts, ...rest } = wordedInspection(inspection, spoken());
+  return {
+    ...rest,
+    facts: facts.map((fact) => ({ ...fact, value: fact.value.replaceAll(/\bpeer (\d+)/g, byStore) })),
+  };
 }
 
 function Changes({ before, now }: { before: Inspection<string>; now: Inspection<string> }) {

@@ -2,13 +2,13 @@ import { unreachable } from '../../../base/assert.ts';
 import type { RaftEvent } from '../../events/raft.ts';
 import type { EventOf } from '../../trace.ts';
 import type { Refusal } from '../../waits.ts';
-import { bytesOf } from '../formats.ts';
+import { bytesOf, peerName } from '../formats.ts';
 import type { LinesFor } from './lines.ts';
 
 export const raftLines: LinesFor<RaftEvent['kind']> = {
   'raft.role-changed': (event) => `Region ${event.region}: store ${event.store} ${becomes(event)}`,
-  'raft.voted': ({ region, store, candidate, term }) =>
-    `Region ${region}: store ${store} votes for peer ${candidate} in term ${term}`,
+  'raft.voted': ({ region, store, candidate, candidateStore, term }) =>
+    `Region ${region}: store ${store} votes for ${peerName(candidate, candidateStore)} in term ${term}`,
   'quorum.answered': ({ what, region, asker, store, reason, other }) =>
     `Region ${region}: store ${store} ${reason === null ? 'agrees to' : 'refuses'} the ${ROUNDS[what]} of store ${asker}${reason === null ? '' : `: ${because(reason, other)}`}`,
   'raft.agent-changed': ({ region, store, to, agent }) =>
@@ -39,7 +39,7 @@ export const raftLines: LinesFor<RaftEvent['kind']> = {
     `Region ${region}: store ${store} answers a read under its lease of term ${term}`,
 };
 
-function becomes({ role, term, lead }: EventOf<'raft.role-changed'>): string {
+function becomes({ role, term, lead, leadStore }: EventOf<'raft.role-changed'>): string {
   switch (role) {
     case 'leader':
       return `becomes leader in term ${term}`;
@@ -50,7 +50,7 @@ function becomes({ role, term, lead }: EventOf<'raft.role-changed'>): string {
     case 'follower':
       return lead === 0
         ? `is a follower without a leader in term ${term}`
-        : `follows peer ${lead} in term ${term}`;
+        : `follows ${peerName(lead, leadStore)} in term ${term}`;
     default:
       return unreachable(role);
   }

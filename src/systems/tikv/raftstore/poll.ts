@@ -84,6 +84,7 @@ function noticeVote(s: Store, peer: Peer, ctx: Context): void {
       store: s.storeId,
       term: raft.term,
       candidate: vote,
+      candidateStore: peer.storeOf(vote),
     });
   }
   peer.vote = vote;
@@ -125,6 +126,7 @@ function noticeState(s: Store, peer: Peer, ctx: Context): void {
     term: raft.term,
     role: raft.role,
     lead: raft.lead,
+    leadStore: peer.storeOf(raft.lead),
   });
   // A Region from a split has locks before it has a leader.
   if (!peer.isLeader && (wasLeader || raft.lead !== 0)) loseLocks(s, peer, ctx);

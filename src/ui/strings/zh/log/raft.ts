@@ -1,13 +1,13 @@
 import { unreachable } from '../../../../base/assert.ts';
 import type { RaftEvent } from '../../../../model/events/raft.ts';
 import type { EventOf } from '../../../../model/trace.ts';
-import { bytesOf } from '../../../../model/words/formats.ts';
+import { bytesOf, peerName } from '../../../../model/words/formats.ts';
 import type { LinesFor } from '../../../../model/words/log/lines.ts';
 
 export const raftLines: LinesFor<RaftEvent['kind']> = {
   'raft.role-changed': (event) => `Region ${event.region}：store ${event.store} ${becomes(event)}`,
-  'raft.voted': ({ region, store, candidate, term }) =>
-    `Region ${region}：store ${store} 在任期 ${term} 投票给 peer ${candidate}`,
+  'raft.voted': ({ region, store, candidate, candidateStore, term }) =>
+    `Region ${region}：store ${store} 在任期 ${term} 投票给 ${peerName(candidate, candidateStore)}`,
   'quorum.answered': ({ what, region, asker, store, reason, other }) =>
     `Region ${region}：store ${store} ${reason === null ? '同意' : '拒绝'} store ${asker} 的${ROUNDS[what]}${reason === null ? '' : `：${because(reason, other)}`}`,
   'raft.agent-changed': ({ region, store, to, agent }) =>
@@ -38,7 +38,7 @@ export const raftLines: LinesFor<RaftEvent['kind']> = {
     `Region ${region}：store ${store} 凭任期 ${term} 的租约处理读请求`,
 };
 
-function becomes({ role, term, lead }: EventOf<'raft.role-changed'>): string {
+function becomes({ role, term, lead, leadStore }: EventOf<'raft.role-changed'>): string {
   switch (role) {
     case 'leader':
       return `在任期 ${term} 成为 leader`;
@@ -47,7 +47,9 @@ function becomes({ role, term, lead }: EventOf<'raft.role-changed'>): string {
     case 'pre-candidate':
       return `在任期 ${term} 发起 pre-vote，试探能否赢得下一轮选举`;
     case 'follower':
-      return lead === 0 ? `在任期 ${term} 成为 follower，leader 未知` : `在任期 ${term} 跟随 peer ${lead}`;
+      return lead === 0
+        ? `在任期 ${term} 成为 follower，leader 未知`
+        : `在任期 ${term} 跟随 ${peerName(lead, leadStore)}`;
     default:
       return unreachable(role);
   }
