@@ -21,11 +21,14 @@ export function Facts({
   inspection: Inspection<string>;
   before: Inspection<string> | null;
 }) {
-  // `ProgressTable` and `Blame` say the same as these groups.
-  const shownElsewhere = [tell(['inspect.label', 'progress']), tell(['inspect.label', 'heldBy'])];
+  // `Blame` says what holds a changefeed, and `ProgressTable` has the progress of a Region's followers.
+  const shownElsewhere = tell([
+    'inspect.label',
+    inspection.ref.startsWith('changefeed:') ? 'heldBy' : 'progress',
+  ]);
   const groups = new Map<string, Fact[]>();
   for (const fact of inspection.facts) {
-    if (shownElsewhere.includes(fact.group)) continue;
+    if (fact.group === shownElsewhere) continue;
     groups.set(fact.group, [...(groups.get(fact.group) ?? []), fact]);
   }
   const old = new Map(before?.facts.map((fact) => [`${fact.group}/${fact.name}`, fact.value]));
