@@ -1,7 +1,7 @@
 import { nameOfSpan } from '../../model/catalogue.ts';
 import type { InspectionFact } from '../../model/inspection.ts';
-import { formatDuration } from '../../model/time.ts';
-import { formatTs } from '../../model/ts.ts';
+import { formatDuration, US_PER_MS } from '../../model/time.ts';
+import { formatTs, TS_ZERO } from '../../model/ts.ts';
 import type { Process } from '../../sim/process.ts';
 import type { World } from '../../sim/world.ts';
 import { readerFacts } from '../reads/index.ts';
@@ -33,12 +33,33 @@ export function pdFacts(process: Process, { world }: Run): InspectionFact[] {
     fact('tso', 'lastGranted', formatTs(row.tso), 'TSO'),
     fact('tso', 'durableUpTo', `${row.savedMs} ms`, 'TSO window'),
     ...embeddedEtcdFacts(process, world),
+    ...gcFacts(process, world),
     ...row.operators.map((says, i) => fact('operators', verbatim(i + 1), says, 'operator')),
     ...(row.leader
       ? pdOf(world, process.id)
           .state.idle(world.now)
           .map(([name, why]) => fact('nothingToDo', verbatim(name), why))
       : []),
+  ];
+}
+
+/** The GC safe point and the services' safe points, which it may not pass. Only a leading PD knows them. */
+export function gcFacts(process: Process, world: World): InspectionFact[] {
+  const pd = pdOf(world, process.id);
+  if (process.health === 'down' || !pd.leading) return [];
+  const nowMs = (world.now + world.wallOffsetUs(process)) / US_PER_MS;
+  const { safePoint, lifeTimeUs, services } = pd.gcStatus(nowMs);
+  return [
+    fact('gc', 'gcSafePoint', safePoint === TS_ZERO ? label('noneYet') : formatTs(safePoint), 'safe point'),
+    fact('gc', 'gcLifeTime', formatDuration(lifeTimeUs)),
+    ...services.map(({ service, ts }) =>
+      fact(
+        'serviceSafePoints',
+        verbatim(service),
+        ts === TS_ZERO ? label('keepsAll') : formatTs(ts),
+        'safe point',
+      ),
+    ),
   ];
 }
 

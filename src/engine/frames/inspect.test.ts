@@ -42,3 +42,18 @@ test('every kind of message and of process can be inspected @full', () => {
   expect([...labels]).toEqual(expect.arrayContaining(['kv.prewrite', 'pd.register-store', 'sql.execute']));
   expect(labels.size).toBeGreaterThan(80);
 });
+
+test('PD and a paused changefeed show the GC safe point, which stops at the changefeed’s service safe point', () => {
+  const engine = engineOf(storyOf('collected-too-early'), false);
+  const valueOf = (ref: string, name: string) =>
+    engine.inspect(ref)?.facts.find((fact) => fact.name === name)?.value;
+  const safePoints = () => ['process:pd-1', 'changefeed:cf-1'].map((ref) => valueOf(ref, 'GC safe point'));
+  engine.advance(1_000_000);
+  expect(safePoints()).toEqual(['none yet', 'none yet']);
+  engine.advance(4_000_000);
+  const held = valueOf('changefeed:cf-1', 'tikvcdc');
+  expect(held).toMatch(/^2 \d{3} ms/);
+  expect(safePoints()).not.toContain(held);
+  engine.advance(8_000_000);
+  expect(safePoints()).toEqual([held, held]);
+});

@@ -19,10 +19,15 @@ import { definitionFacts } from './inspect-target.ts';
 import { storeProcess, isStore, storeActor } from '../servers/stores.ts';
 import type { Run } from '../run/run.ts';
 import { captureActor } from '../servers/captures.ts';
+import { RECOVERY_PD } from '../servers/members.ts';
+import { pdLeader } from '../servers/pd.ts';
+import { gcFacts } from './inspect-servers.ts';
 import { offer } from './offer.ts';
 import { SERVER_STATUSES } from './servers.ts';
 import type { Delivery } from '../../sim/item.ts';
 import type { World } from '../../sim/world.ts';
+import { ruleOn } from '../../model/config.ts';
+import { R_GC_SAFEPOINT } from '../../systems/ticdc/index.ts';
 
 /** Full detail of one thing; null when there is no such thing (any more). */
 export function inspect(ref: EntityRef, run: Run): Inspection | null {
@@ -105,6 +110,7 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
   const state = stateOfChangefeed(id, run.world) || 'creating';
   const lagUs = changefeedLagUs(run, id);
   const cause = lagUs === null ? null : changefeedCause(id, lagUs, new Present(run));
+  const { config, rules } = run.scenario;
   const lag = (us: number | null): string => (us === null ? '—' : formatDuration(us));
   const facts = [
     fact('changefeed', 'state', state),
@@ -112,6 +118,10 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
     fact('changefeed', 'checkpointLag', lag(row.checkpointLagUs), 'checkpoint lag'),
     fact('changefeed', 'resolvedTs', formatTs(row.resolvedTs), 'resolved ts'),
     fact('changefeed', 'resolvedTsLag', lag(row.resolvedLagUs), 'resolved ts'),
+    ...gcFacts(run.world.process(row.copiesBack === true ? RECOVERY_PD : pdLeader(run.world)), run.world),
+    ...(ruleOn(rules, R_GC_SAFEPOINT)
+      ? [fact('serviceSafePoints', 'updatedEvery', formatDuration(config.ticdc.gcUpdateUs))]
+      : []),
     ...(cause === null ? [] : [...cause.chain, cause.says]).map((held, i) =>
       fact('heldBy', verbatim(i + 1), held),
     ),

@@ -128,6 +128,16 @@ export class PdActor implements Actor {
 
   /* ---- looking ------------------------------------------------------------------------------------ */
 
+  /** Garbage collection as it stands at `nowMs` of its wall clock. Only a leader knows that. */
+  gcStatus(nowMs: number) {
+    const { gc } = this.service;
+    return {
+      safePoint: gc.gcSafePoint,
+      lifeTimeUs: this.options.config.pd.gcLifeTimeUs,
+      services: gc.services(nowMs),
+    };
+  }
+
   status(): PdRow {
     return {
       process: this.options.process,

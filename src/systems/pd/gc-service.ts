@@ -2,7 +2,7 @@ import type { ClusterName, ProcessId } from '../../model/ids.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Context } from '../../sim/actor.ts';
-import type { PdDisk, PdWork } from './disk.ts';
+import type { PdDisk, PdWork, SafePoint } from './disk.ts';
 import { GC_WORKER, GC_WORKER_TTL_US } from './gc-worker.ts';
 import type { GcTimer, GcWorker } from './gc-worker.ts';
 import type {
@@ -40,6 +40,11 @@ export class GcService {
   /** After a crash or an election. */
   anew(disk: PdDisk): GcService {
     return new GcService(disk, this.place, this.worker.afterCrash());
+  }
+
+  /** The services that hold the safe point back. */
+  services(nowMs: number): SafePoint[] {
+    return this.safePoints.services(nowMs);
   }
 
   start(ctx: Context): void {

@@ -24,6 +24,13 @@ export class SafePoints {
     return min;
   }
 
+  /** The live entries of services, without the worker's own. */
+  services(nowMs: number): SafePoint[] {
+    return [...this.entries.values()].filter(
+      ({ service, expiresAtMs }) => service !== GC_WORKER && expiresAtMs > nowMs,
+    );
+  }
+
   /** The entry to persist, or null when it was refused. A lifetime of zero or less gives the entry up. */
   update(service: string, ts: Ts, ttlUs: number, nowMs: number): SafePoint | null {
     if (ttlUs > 0 && ts < this.min(nowMs)) return null;

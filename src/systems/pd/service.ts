@@ -28,7 +28,7 @@ export class PdService {
 
   constructor(
     readonly state: PdState,
-    private readonly gc: GcService,
+    readonly gc: GcService,
     private readonly readers: ReaderService | null,
   ) {}
 
