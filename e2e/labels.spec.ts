@@ -1,5 +1,5 @@
 import { partOf } from '../tests/matrix.ts';
-import { expect, open, freshTest, painted } from './helpers.ts';
+import { expect, open, freshTest, painted, pause, seek } from './helpers.ts';
 import { badLabels, canvasTest as test, expectWholeLabels, fetched, watchCanvases } from './labels.ts';
 
 /** A story of every subject at a busy moment, and the dock with the two tools that paint. */
@@ -143,4 +143,17 @@ freshTest('a label under an element, an SVG shape or paint on a canvas is found'
     '"third" under canvas',
     '"fourth" under circle',
   ]);
+});
+
+test('no labels overlap on the tide while transactions wait for a held row', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await open(page, '#/txn-bank?t=1s');
+  await page.locator('[data-more]').click();
+  await page.locator('[data-more-verb=hold-row]').click();
+  await expect(page.locator('[data-caption]')).toContainText('“hold”');
+  await pause(page);
+  for (const moment of ['2s', '2.5s', '3s', '3.5s']) {
+    await seek(page, moment);
+    await expectWholeLabels(page, moment);
+  }
 });

@@ -5,6 +5,9 @@ import type { Font } from '../base/text-width.ts';
 import { Dots } from './dots.tsx';
 import type { Dot } from './dots.tsx';
 
+/** A lower cell has no room for a timer's bar below its words. */
+const BAR_BELOW_PX = 21;
+
 /** A mark that stands in a replica's cell. */
 export interface CellMark {
   readonly is: 'count' | 'answer' | 'timer' | 'lock';
@@ -33,17 +36,22 @@ export function InCell({ mark, w, h, unit }: { mark: CellMark; w: number; h: num
   const fits = (words: string, font: Font) => textWidth(words, font) <= room;
   const name = textH >= 12 ? names.find((each) => fits(each, labelFont(12.5, unit, 650))) : undefined;
   const below =
-    textH >= 28 && name !== undefined
-      ? [detail, detail.split(' · ')[0] ?? ''].find((each) => fits(each, labelFont(11, 1)))
-      : '';
+    textH >= 28 ? [detail, detail.split(' · ')[0] ?? ''].find((each) => fits(each, labelFont(11, 1))) : '';
+  const isLow = name !== undefined && h < BAR_BELOW_PX;
   const style: CSSProperties & { '--dot': string } = {
     '--dot': `${dotPx}px`,
     height: textH - 2,
-    marginBottom: h - textH,
+    marginBottom: isLow ? 0 : h - textH,
   };
   return (
     <>
-      <span className="cause-cell" data-mark={is} data-first={bar?.isFirst || undefined} style={style}>
+      <span
+        className="cause-cell"
+        data-mark={is}
+        data-low={isLow}
+        data-first={bar?.isFirst || undefined}
+        style={style}
+      >
         {is === 'lock' && <Lock size={12} strokeWidth={2.6} />}
         {name !== undefined && (
           <span>

@@ -102,12 +102,8 @@ function paintLines(
   const { frame, changefeed } = context;
   const cause = deliveryOf(frame, changefeed)?.cause ?? null;
   // The locks of a transaction that commits are their own Line: they lie on the surface, with its name.
-  if (
-    cause === null ||
-    (cause.says[0] === 'cause.txn-commits' &&
-      context.txns?.drawn.some(({ holds }) => holds.length > 0) === true)
-  )
-    return;
+  const hasLocks = context.txns?.drawn.some(({ holds }) => holds.length > 0) === true;
+  if (cause === null || (cause.says[0] === 'cause.txn-commits' && hasLocks)) return;
   const isHeld = (id: RegionId) => {
     const own = regionsById(frame.regions).get(id)?.cause;
     return own !== undefined && haveSameRoot(own, cause);
@@ -119,7 +115,9 @@ function paintLines(
     .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
   const column = columnOfCause(cause, context);
   if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
-  paintLine(context, box, starts, holdOf(frame, cause), labels);
+  // The locks' labels stand where the tag would. The target's bar names the same cause.
+  const hold = holdOf(frame, cause);
+  paintLine(context, box, starts, hasLocks ? { ...hold, names: [] } : hold, labels);
 }
 
 /** That of the Region in its chain, or the last one that ends within its span. */
