@@ -159,7 +159,7 @@ test.describe('by keyboard alone', () => {
     }
     await typeIntoPalette(page, 'Select Region 2');
     await page.keyboard.press('l');
-    const everything = page.getByRole('button', { name: 'Everything', exact: true });
+    const everything = page.getByRole('button', { name: 'Whole cluster', exact: true });
     await tabTo(page, everything);
     await page.keyboard.press('Enter');
     await expect(everything).toHaveAttribute('aria-pressed', 'true');
@@ -183,7 +183,7 @@ test.describe('by keyboard alone', () => {
     await expect(inspector(page)).toContainText('Region 2');
     for (const [key, name] of [
       ['e', 'Script'],
-      ['v', 'Variant'],
+      ['v', 'Compare'],
       ['l', 'Log'],
       ['c', 'Checks'],
     ] as const) {

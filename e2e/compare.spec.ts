@@ -6,7 +6,7 @@ test('a run is compared with itself without a rule: verdicts, one time axis, dif
 }) => {
   await openAt(page, 'rawkv-case-3-3-transfer', '0.5s');
   await page.keyboard.press('v');
-  const variant = page.getByRole('tabpanel', { name: 'Variant' });
+  const variant = page.getByRole('tabpanel', { name: 'Compare' });
   await variant.getByLabel('What the variant does differently').selectOption('set');
   await variant.getByLabel('Setting').focus();
   await page.keyboard.type('config.net.crossAzUs=9000');
@@ -35,7 +35,7 @@ test('a run is compared with itself without a rule: verdicts, one time axis, dif
   expect(link).toContain('vs=--set%20config.net.crossAzUs%3D9000');
   await page.goto('about:blank');
   await open(page, link);
-  await expect(page.getByRole('tabpanel', { name: 'Variant' }).getByRole('listitem')).toContainText(
+  await expect(page.getByRole('tabpanel', { name: 'Compare' }).getByRole('listitem')).toContainText(
     'config.net.crossAzUs=9000',
   );
   await expect(page.getByRole('region', { name: 'Figures of one pair of runs' })).toBeVisible({
@@ -45,7 +45,7 @@ test('a run is compared with itself without a rule: verdicts, one time axis, dif
 
 test('what cannot be is said at once, and closing ends the work', async ({ page }) => {
   await openAt(page, 'first-light', '2s');
-  const variant = await openTool(page, 'Variant');
+  const variant = await openTool(page, 'Compare');
   await expect(variant.getByRole('button', { name: 'Compare', exact: true })).toBeDisabled();
   await variant.getByLabel('What the variant does differently').selectOption('set');
   await variant.getByLabel('Setting').fill('config.nonsense=1');
@@ -59,4 +59,29 @@ test('what cannot be is said at once, and closing ends the work', async ({ page 
   await page.keyboard.press('Escape');
   await expect(variant).toHaveCount(0);
   await expectWorkersAtRest(page);
+});
+
+test('one click compares two seeds, and the first differences are seen without scrolling', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await openAt(page, 'a-store-dies', '1.5s');
+  const tool = await openTool(page, 'Compare');
+  await tool.getByLabel('Up to').fill('2s');
+  await tool.getByRole('button', { name: 'Try another seed' }).click();
+  await expect(tool.locator('[data-effects]')).toBeInViewport({ timeout: 60_000 });
+  await expect(tool.locator('tr[title]').nth(11)).toBeInViewport({ ratio: 0.9 });
+  const atPlayhead = tool.getByRole('table', { name: 'Both runs at the playhead' });
+  await expect(atPlayhead).toContainText('write p99');
+  await expect(atPlayhead).not.toContainText('bytes');
+
+  await tool.getByLabel('What the variant does differently').selectOption('seed');
+  const seed = tool.getByRole('textbox', { name: 'Seed' });
+  await seed.fill('many');
+  await seed.press('Enter');
+  await expect(tool.getByRole('alert')).toContainText('seed');
+  await expect(seed).toHaveValue('many');
+  await seed.fill('77');
+  await seed.press('Enter');
+  await expect(tool.getByRole('listitem')).toHaveText(['seed=77']);
 });

@@ -11,7 +11,7 @@ test('a selection narrows Log and Messages to it, and a chip shows everything ag
   await expect(own).toHaveAttribute('aria-pressed', 'true');
   await expect(others).toHaveCount(0);
   await expect(lines.filter({ hasText: 'Region 2' }).first()).toBeAttached();
-  await log.getByRole('button', { name: 'Everything', exact: true }).click();
+  await log.getByRole('button', { name: 'Whole cluster', exact: true }).click();
   await expect(others.first()).toBeAttached();
   await own.click();
   await expect(others).toHaveCount(0);

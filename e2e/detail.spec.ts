@@ -99,7 +99,7 @@ test('a click on the chart’s title adds curves, or shows the whole run', async
 
 test('a variant’s curves are drawn into the chart, until it is removed', async ({ page }) => {
   await openAt(page, 'first-light', '2s');
-  const variant = await openTool(page, 'Variant');
+  const variant = await openTool(page, 'Compare');
   const plain = await chartOf(page);
   await variant.getByLabel('What the variant does differently').selectOption('set');
   await variant.getByLabel('Setting').fill('config.net.crossAzUs=9000');

@@ -105,3 +105,37 @@ for (const story of ['a-store-dies', 'txn-bank', 'balance', 'reads-three-ways'])
       expect.soft(await shareOfFactsSeen(page, `process:${id}`), id).toBeGreaterThanOrEqual(0.75);
     expect(await shareOfFactsSeen(page, 'region:1')).toBeGreaterThan(0.5);
   });
+
+test('the log and the inspector name a peer by its store', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=5s&tool=log&sel=region:6');
+  await expect(page.getByRole('log')).toContainText('store 2 follows store 1 in term 7');
+  await expect(inspector(page)).toContainText('for store 1 in term 7');
+  await page.getByRole('searchbox', { name: 'Filter by words' }).fill('votes for');
+  await expect(page.getByRole('log')).toContainText('store 2 votes for store 1 in term 7');
+});
+
+test('Script does not list the command that keeps a run going', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=1s');
+  expect(await page.evaluate(() => window.raftide.do('continueRun'))).toMatchObject({ ok: true });
+  await page.locator('[data-verb=split]').click();
+  const script = await openTool(page, 'Script');
+  await expect(script.getByRole('list', { name: 'Commands' }).getByRole('listitem')).toHaveText([
+    /Split/,
+    /test-of-region-4/,
+  ]);
+});
+
+test('the areas and the search of Rules share one line beside the inspector', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await open(page, '#/a-store-dies?t=1s&tool=rules&sel=store:1');
+  await expect(page.locator('[data-view=rules] .tool-head')).toHaveCSS('height', '38px');
+});
+
+test('no solid timer’s bar touches the words of a cell that the dock has made low', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await open(page, '#/a-store-dies?t=4.752s&tool=log');
+  const cell = page.locator('.stage [data-ref="peer:6@1"]');
+  await expect(cell).toContainText('candidate');
+  const opacity = await cell.locator('.cause-bar').evaluate((bar) => Number(getComputedStyle(bar).opacity));
+  expect(opacity).toBeLessThan(0.25);
+});

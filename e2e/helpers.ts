@@ -106,13 +106,14 @@ export function leaderName(region: number, store: number | '\\d+' = '\\d+'): Reg
   return new RegExp(`^Region ${region}, store ${store}, (new )?leader`);
 }
 
-/** The tools other than the inspector, by their names. */
+/** The tools that have a tab or a menu item at every width, by their names. */
 export const TOOL_NAMES = [
   'Checks',
   'Log',
   'Messages',
+  'Inspector',
   'Rules',
-  'Variant',
+  'Compare',
   'Script',
   'Servers',
   'Heatmap',
@@ -187,7 +188,7 @@ export async function choose(page: Page, target: Locator, words: string): Promis
 export async function expectTold(page: Page, words: string): Promise<void> {
   const log = await openTool(page, 'Log');
   // A selection narrows the log.
-  const everything = log.getByRole('button', { name: 'Everything', exact: true });
+  const everything = log.getByRole('button', { name: 'Whole cluster', exact: true });
   if ((await everything.count()) > 0) await everything.click();
   await page.getByRole('searchbox', { name: 'Filter by words' }).fill(words);
   await expect(page.getByRole('log').getByRole('button').filter({ hasText: words }).first()).toBeVisible();

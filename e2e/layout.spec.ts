@@ -116,7 +116,7 @@ test('on a narrow page the palette opens every dialog, and none is wider than it
 test('on a narrow page no tool is wider than it', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, 'first-light', '5s');
-  for (const name of ['Inspector', ...TOOL_NAMES]) {
+  for (const name of TOOL_NAMES) {
     const tool = await openTool(page, name);
     const beside = await tool.evaluate((panel) =>
       [panel, ...panel.children].some((part) => part.scrollWidth > part.clientWidth + 1),

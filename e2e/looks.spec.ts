@@ -31,7 +31,7 @@ const TOOL_VIEWS = [
   ['console', 'Console', 'console'],
   ['messages', 'Messages', 'spacetime'],
   ['rules', 'Rules', 'rules'],
-  ['variant', 'Variant', 'variant'],
+  ['variant', 'Compare', 'variant'],
   ['script', 'Script', 'script'],
   ['servers', 'Servers', 'servers'],
 ] as const;
@@ -99,11 +99,11 @@ for (const [query, tool] of [
     await expect(page.locator('.stage [data-ref="peer:1@1"]')).toBeVisible();
   });
 
-test('a link with vs= opens Variant, with either look, and is copied with it', async ({ page }) => {
+test('a link with vs= opens Compare, with either look, and is copied with it', async ({ page }) => {
   const versus = `vs=${encodeURIComponent('--off R-SORT')}`;
   for (const look of ['', '&look=story']) {
     await openAnew(page, `#/first-light?t=1s&${versus}${look}`);
-    await expectTool(page, 'Variant');
+    await expectTool(page, 'Compare');
     await expect(view(page, 'variant').getByRole('listitem')).toContainText('R-SORT');
     expect(await linkOf(page)).toContain(versus);
   }
@@ -244,7 +244,7 @@ test('P opens and closes the dock, and I, L, C, V and E open their tools', async
   for (const [key, tool] of [
     ['p', 'Log'],
     ['c', 'Checks'],
-    ['v', 'Variant'],
+    ['v', 'Compare'],
     ['l', 'Log'],
     ['e', 'Script'],
     ['p', null],

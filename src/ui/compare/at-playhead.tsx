@@ -16,8 +16,7 @@ const READ_BUCKETS = 8;
 export function AtPlayhead({ sides, to }: { sides: Sides; to: SimTime }) {
   const at = useUi((state) => Math.min(state.shownAt, to));
   const measured = (Object.keys(say.series) as SeriesId[]).filter(
-    (id) =>
-      !id.endsWith('-qps') && SIDES.some((side) => sides[side].series.values[id].some((value) => value > 0)),
+    (id) => isDuration(id) && SIDES.some((side) => sides[side].series.values[id].some((value) => value > 0)),
   );
   const words = say.compare;
   const readers = new Set(SIDES.flatMap((side) => Object.keys(sides[side].series.values).filter(isRead)));
@@ -33,7 +32,7 @@ export function AtPlayhead({ sides, to }: { sides: Sides; to: SimTime }) {
   ];
   const figure = (value: number) => (Number.isNaN(value) ? say.latency.none : ms(value));
   return (
-    <table className="w-full text-2xs" aria-label={say.compare.atPlayhead}>
+    <table className="w-full self-start text-2xs" aria-label={say.compare.atPlayhead}>
       <thead>
         <tr className="text-left text-ink-3">
           <th className="font-medium">{say.latency.at(formatMoment(at))}</th>
@@ -75,6 +74,10 @@ export function AtPlayhead({ sides, to }: { sides: Sides; to: SimTime }) {
       </tbody>
     </table>
   );
+}
+
+function isDuration(id: SeriesId): boolean {
+  return !id.endsWith('-qps') && !id.endsWith('-bytes');
 }
 
 function isRead(id: string): id is ReadId {

@@ -4,37 +4,52 @@ import { decimal } from '../strings/format.ts';
 import type { Report } from '../../model/report.ts';
 import type { Sides } from '../state/comparison.ts';
 import { say } from '../strings/index.ts';
+import { figureWords } from './figure-words.ts';
 
-/** What follows these is a kind of message or the id of a check, which has dots of its own. */
-const ID_PREFIXES = ['traffic.byKind', 'violations'];
 /** They say again what `simMs` and `outcome.service.offered` say. */
 const REPEATS = new Set(['outcome.atMs', 'outcome.service.latency.count']);
 /** They say again what a reader's `answered` says. */
 const READERS_REPEATS = /^reads\..*\.count$/;
 
-/** Every figure of both reports, in the report's order and without a judgement. Those that are equal are shown on demand. */
+/** Every figure of both reports, without a judgement. Those of single kinds of message, and the equal ones, are shown on demand. */
 export function CompareFigures({ sides }: { sides: Sides }) {
+  const words = say.compare;
   const figures = rowsOf(sides.a.report, sides.b.report);
   const different = figures.filter(({ a, b }) => a !== b);
   const equal = figures.filter(({ a, b }) => a === b);
   return (
-    <section aria-label={say.compare.figures} className="min-w-0">
-      <h3 className="panel-title mb-1">{say.compare.figures}</h3>
-      <p className="mb-1 text-2xs text-ink-2">
-        {say.compare.figuresNote} {sides.b.report.reads !== null && say.compare.readersNote}
-      </p>
+    <section aria-label={words.figures} className="min-w-0 @3xl:row-span-2">
+      <div className="mb-1 flex flex-wrap items-baseline justify-between gap-x-3">
+        <h3 className="panel-title">{words.figures}</h3>
+        <span className="text-2xs text-ink-2" aria-hidden="true">
+          {words.sides.a} → <b className="font-semibold text-ink">{words.sides.b}</b>
+        </span>
+      </div>
       {different.length === 0 ? (
-        <p className="chart-voice py-2 text-[15px] text-ink-2">{say.compare.noDifference}</p>
+        <p className="chart-voice py-2 text-[15px] text-ink-2">{words.noDifference}</p>
       ) : (
-        <Table figures={different} />
+        <Table figures={different.filter((figure) => !isOfMessage(figure))} />
       )}
-      {equal.length > 0 && (
-        <details className="mt-2 text-xs text-ink-2">
-          <summary className="cursor-pointer py-1">{say.compare.equal(equal.length)}</summary>
-          <Table figures={equal} />
-        </details>
-      )}
+      <p className="mt-1 text-2xs text-ink-2">
+        {words.figuresNote} {sides.b.report.reads !== null && words.readersNote}
+      </p>
+      <Folded summary={words.byMessage} figures={different.filter(isOfMessage)} />
+      <Folded summary={words.equal(equal.length)} figures={equal} />
     </section>
+  );
+}
+
+function isOfMessage({ name }: Figure): boolean {
+  return name.startsWith('traffic.byKind.');
+}
+
+function Folded({ summary, figures }: { summary: string; figures: readonly Row[] }) {
+  if (figures.length === 0) return null;
+  return (
+    <details className="mt-1 text-xs text-ink-2">
+      <summary className="cursor-pointer py-1">{summary}</summary>
+      <Table figures={figures} />
+    </details>
   );
 }
 
@@ -58,52 +73,37 @@ function valueAt(report: Report, path: string): unknown {
     .reduce<unknown>((value, name) => (value as Record<string, unknown> | null | undefined)?.[name], report);
 }
 
+/** The rows stand side by side, so that a low dock shows the first of them across its width. */
 function Table({ figures }: { figures: readonly Row[] }) {
   const { columns } = say.compare;
   return (
-    <table className="w-full text-2xs">
-      <thead>
-        <tr className="text-left text-ink-3">
-          <th className="py-1 pr-2 font-medium">{columns.figure}</th>
-          <th className="px-2 text-right font-medium">{columns.a}</th>
-          <th className="px-2 text-right font-medium">{columns.b}</th>
+    <table className="block text-2xs">
+      <thead className="sr-only">
+        <tr>
+          <th>{columns.figure}</th>
+          <th>{columns.a}</th>
+          <th>{columns.b}</th>
         </tr>
       </thead>
-      <tbody>
+      <tbody className="grid grid-cols-[repeat(auto-fill,minmax(260px,1fr))] gap-x-6">
         {figures.map((figure) => (
-          <tr key={figure.name} className="border-t border-hairline" title={figure.name}>
-            <th className="py-[3px] pr-2 text-left font-normal break-words text-ink-2">
+          <tr
+            key={figure.name}
+            className="flex items-baseline gap-1 border-t border-hairline py-[2px]"
+            title={figure.name}
+          >
+            <th scope="row" className="min-w-0 flex-1 text-left font-normal break-words text-ink-2">
               {figureWords(figure.name)}
             </th>
-            <td className="num px-2 text-right">{cell(figure.a, figure.isYesNo)}</td>
-            <td className="num px-2 text-right">{cell(figure.b, figure.isYesNo)}</td>
+            <td className="num text-ink-2 after:ml-1 after:font-sans after:content-['→']">
+              {cell(figure.a, figure.isYesNo)}
+            </td>
+            <td className="num font-semibold text-ink">{cell(figure.b, figure.isYesNo)}</td>
           </tr>
         ))}
       </tbody>
     </table>
   );
-}
-
-/** `latency.write.p99Ms` as people say it; what has no words, such as a kind of message, stays. */
-function figureWords(name: string): string {
-  const words = say.compare;
-  const [first, id = '', ...rest] = name.split('.');
-  if (first === 'reads') {
-    // Elsewhere the path before these two says what they measure.
-    const segments = { ...words.segments, latency: words.readerLatency, crossAzBytes: words.readerBytes };
-    return `${words.reader(id)} · ${pathWords(rest, segments)}`;
-  }
-  const prefix = ID_PREFIXES.find((each) => name.startsWith(`${each}.`));
-  const parts =
-    prefix === undefined ? name.split('.') : [...prefix.split('.'), name.slice(prefix.length + 1)];
-  return pathWords(parts, words.segments);
-}
-
-function pathWords(parts: readonly string[], segments: Readonly<Record<string, string>>): string {
-  return parts
-    .map((segment) => (Object.hasOwn(segments, segment) ? segments[segment] : segment))
-    .filter((words) => words !== '')
-    .join(' · ');
 }
 
 function cell(value: number | null, isYesNo: boolean): string {

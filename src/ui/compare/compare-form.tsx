@@ -9,7 +9,7 @@ import { say, tell, tellRule } from '../strings/index.ts';
 
 type Kind = keyof (typeof say)['compare']['kinds'];
 
-const KINDS: readonly Kind[] = ['off', 'on', 'generation', 'replication', 'set', 'do'];
+const KINDS: readonly Kind[] = ['seed', 'off', 'on', 'generation', 'replication', 'set', 'do'];
 const FIELDS = ['off', 'on', 'set', 'do'] as const;
 
 /** What the variant does differently, put together piece by piece; each piece is judged before it is taken. */
@@ -22,7 +22,7 @@ export function CompareForm({
   changes: Changes;
   onChange: (changes: Changes) => void;
 }) {
-  const [kind, setKind] = useState<Kind>('off');
+  const [kind, setKind] = useState<Kind>('seed');
   const [text, setText] = useState('');
   const [problem, setProblem] = useState('');
   const opposites = oppositesOf(scenario);
@@ -32,12 +32,14 @@ export function CompareForm({
   const chosen = rules.some(({ id }) => id === rule) ? rule : (rules[0]?.id ?? '');
   const isSwitch = kind === 'generation' || kind === 'replication';
   const entered = byRule ? chosen : text.trim();
-  const value = isSwitch ? opposites[kind].setting : entered;
+  const typed = kind === 'seed' ? `seed=${entered || otherSeed(scenario)}` : entered;
+  const value = isSwitch ? opposites[kind].setting : typed;
   const add = (event: { preventDefault(): void }) => {
     event.preventDefault();
-    const field = isSwitch ? 'set' : kind;
+    const field = isSwitch || kind === 'seed' ? 'set' : kind;
     if (value === '' || changes[field].includes(value)) return;
-    const next = { ...changes, [field]: [...changes[field], value] };
+    const kept = changes[field].filter((each) => kind !== 'seed' || !each.startsWith('seed='));
+    const next = { ...changes, [field]: [...kept, value] };
     const judged = withChanges(scenario, next);
     setProblem(judged.ok ? '' : tell(judged.error));
     if (!judged.ok) return;
@@ -45,60 +47,62 @@ export function CompareForm({
     onChange(next);
   };
   return (
-    <form onSubmit={add} className="flex flex-col gap-2" noValidate>
-      <div className="flex flex-wrap items-center gap-2">
+    <form onSubmit={add} className="contents" noValidate>
+      <select
+        aria-label={say.compare.what}
+        className="field"
+        value={kind}
+        onChange={(event) => setKind(KINDS.find((id) => id === event.target.value) ?? 'seed')}
+      >
+        {KINDS.map((id) => (
+          <option key={id} value={id}>
+            {say.compare.kinds[id]}
+          </option>
+        ))}
+      </select>
+      {byRule && (
         <select
-          aria-label={say.compare.what}
-          className="field"
-          value={kind}
-          onChange={(event) => setKind(KINDS.find((id) => id === event.target.value) ?? 'off')}
+          aria-label={say.compare.rule}
+          className="field max-w-full min-w-0 flex-1 basis-[150px]"
+          value={chosen}
+          onChange={(event) => setRule(event.target.value)}
         >
-          {KINDS.map((id) => (
+          {rules.map(({ id, words }) => (
             <option key={id} value={id}>
-              {say.compare.kinds[id]}
+              {`${id} · ${tellRule({ id, words })}`}
             </option>
           ))}
         </select>
-        {byRule && (
-          <select
-            aria-label={say.compare.rule}
-            className="field max-w-full min-w-0 flex-1 basis-[220px]"
-            value={chosen}
-            onChange={(event) => setRule(event.target.value)}
-          >
-            {rules.map(({ id, words }) => (
-              <option key={id} value={id}>
-                {`${id} · ${tellRule({ id, words })}`}
-              </option>
-            ))}
-          </select>
-        )}
-        {isSwitch && (
-          <span className="min-w-0 flex-1 basis-[220px] text-xs text-ink-2">{opposites[kind].words}</span>
-        )}
-        {!byRule && !isSwitch && (
-          <input
-            aria-label={say.compare.value[kind]}
-            className="field num min-w-0 flex-1 basis-[220px]"
-            placeholder={say.compare.examples[kind]}
-            value={text}
-            onChange={(event) => setText(event.target.value)}
-            spellCheck={false}
-            autoComplete="off"
-          />
-        )}
-        <button type="submit" className="btn">
-          {say.compare.add}
-        </button>
-      </div>
+      )}
+      {isSwitch && (
+        <span className="min-w-0 flex-1 basis-[150px] text-xs text-ink-2">{opposites[kind].words}</span>
+      )}
+      {!byRule && !isSwitch && (
+        <input
+          aria-label={say.compare.value[kind]}
+          className={`field num min-w-0 ${kind === 'seed' ? 'w-[80px]' : 'flex-1 basis-[150px]'}`}
+          placeholder={kind === 'seed' ? String(otherSeed(scenario)) : say.compare.examples[kind]}
+          value={text}
+          onChange={(event) => setText(event.target.value)}
+          spellCheck={false}
+          autoComplete="off"
+        />
+      )}
+      <button type="submit" className="btn">
+        {say.compare.add}
+      </button>
       {problem !== '' && (
-        <p className="text-2xs text-warn" role="alert">
+        <p className="order-last basis-full text-2xs text-warn" role="alert">
           {problem}
         </p>
       )}
       <ChangeList changes={changes} onChange={onChange} />
     </form>
   );
+}
+
+export function otherSeed({ seed }: ScenarioDoc): number {
+  return (seed % Number.MAX_SAFE_INTEGER) + 1;
 }
 
 /** For each design with two choices, the one that the scenario does not have. */
@@ -120,7 +124,7 @@ function oppositesOf({ config, cluster }: ScenarioDoc) {
 
 function ChangeList({ changes, onChange }: { changes: Changes; onChange: (changes: Changes) => void }) {
   return (
-    <ul className="flex flex-wrap gap-[6px]">
+    <ul className="flex flex-wrap gap-[6px] empty:hidden">
       {FIELDS.flatMap((field) =>
         changes[field].map((each) => {
           const words = say.compare.changes[field](each);

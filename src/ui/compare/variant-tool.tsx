@@ -15,7 +15,7 @@ import { say, tell } from '../strings/index.ts';
 import { withRealRegions } from '../subjects/imported.ts';
 import { AtPlayhead } from './at-playhead.tsx';
 import { CompareFigures } from './compare-figures.tsx';
-import { CompareForm } from './compare-form.tsx';
+import { CompareForm, otherSeed } from './compare-form.tsx';
 import { useComparison } from './use-comparison.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 
@@ -27,7 +27,7 @@ export function VariantTool() {
   const { opened, commands } = useUi((state) => ({ opened: state.scenario, commands: state.commands }));
   const scenario = useMemo(() => (opened === null ? null : { ...opened, commands }), [opened, commands]);
   return (
-    <div className="h-full overflow-y-auto px-[14px] py-2" data-view="variant">
+    <div className="@container relative h-full overflow-y-auto px-[14px] py-[5px]" data-view="variant">
       {/* Another command makes another run, and what was found of the former one no longer holds. */}
       {scenario !== null && (
         <Comparison
@@ -55,6 +55,11 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
     setChanges(next);
     store.setState({ compared: formatChanges(next) });
   };
+  const trySeed = () => {
+    const next = { ...NO_CHANGES, set: [`seed=${otherSeed(scenario)}`] };
+    change(next);
+    run(next, until);
+  };
   // A link to a comparison shows it at once.
   const begin = useRef(() => {
     if (!isEmpty) run(changes, until);
@@ -70,12 +75,12 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const running = progress.stage === 'running';
   return (
     <div className="flex flex-col gap-2">
-      <CompareForm scenario={scenario} changes={changes} onChange={change} />
       <div className="flex flex-wrap items-center gap-2">
+        <CompareForm scenario={scenario} changes={changes} onChange={change} />
         <label className="flex items-center gap-2 text-xs text-ink-2">
           {say.compare.until}
           <input
-            className="field num w-[90px]"
+            className="field num w-[64px]"
             value={until}
             onChange={(event) => setUntil(event.target.value)}
             spellCheck={false}
@@ -101,9 +106,16 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
             (progress.done < 1
               ? say.compare.working(Math.round(progress.done * 100))
               : say.difference.pending)}
-          {!running && isEmpty && say.compare.nothing}
         </output>
       </div>
+      {isEmpty && (
+        <p className="flex flex-wrap items-center gap-2 text-xs text-ink-2">
+          {say.compare.nothing}
+          <button type="button" className="btn" onClick={trySeed}>
+            {say.compare.trySeed}
+          </button>
+        </p>
+      )}
       {running && (
         <progress className="w-full" value={progress.done < 1 ? progress.done : undefined} max={1} />
       )}
@@ -113,11 +125,11 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
         </p>
       )}
       {progress.stage === 'done' && (
-        <>
+        <div className="grid grid-cols-1 gap-x-8 gap-y-3 @3xl:grid-cols-[max(300px,28%)_minmax(0,1fr)] @3xl:grid-rows-[auto_1fr]">
           <Findings sides={progress.sides} />
-          <AtPlayhead sides={progress.sides} to={progress.to} />
           <CompareFigures sides={progress.sides} />
-        </>
+          <AtPlayhead sides={progress.sides} to={progress.to} />
+        </div>
       )}
       {progress.stage === 'none' && <p className="text-2xs text-ink-3">{say.compare.intro}</p>}
     </div>
@@ -128,11 +140,11 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
 function Findings({ sides }: { sides: Sides }) {
   const isTooSoon = endsTooSoon(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
   return (
-    <>
-      <p className="chart-voice text-[18px] leading-[22px]" data-effects={sides.effects.length}>
+    <div>
+      <p className="chart-voice mb-1 text-[18px] leading-[22px]" data-effects={sides.effects.length}>
         {tellDifference(sides.effects, 'variant', isTooSoon)}
       </p>
-      <dl className="grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-1 text-sm">
+      <dl className="grid grid-cols-[auto_1fr] items-baseline gap-x-4 gap-y-1 text-sm">
         {SIDES.map((side) => (
           <div key={side} className="contents">
             <dt className="font-semibold">{say.compare.sides[side]}</dt>
@@ -142,7 +154,7 @@ function Findings({ sides }: { sides: Sides }) {
           </div>
         ))}
       </dl>
-    </>
+    </div>
   );
 }
 

@@ -115,14 +115,14 @@ function Filters() {
           { id: 'all', words: words.every(count(matched)) },
         ]}
       />
-      <Narrowing all={words.everything} />
+      <Narrowing all={words.wholeCluster} />
       <select
         aria-label={words.families}
         value={filter.family}
         onChange={(event) => controller.setLogFilter({ family: event.target.value })}
-        className="field ml-auto w-[84px]  px-1"
+        className="field ml-auto w-[92px] px-1"
       >
-        <option value="">{words.all}</option>
+        <option value="">{words.anyKind}</option>
         {FAMILIES.map((family) => (
           <option key={family} value={family}>
             {family}

@@ -43,7 +43,7 @@ export function RulesTool() {
 
   return (
     <div className="flex h-full min-h-0 flex-col max-sm:overflow-y-auto" data-view="rules">
-      <div className="tool-head">
+      <div className="tool-head sm:flex-nowrap! max-sm:[&_.chips]:contents [&_.chips_button]:px-2">
         <Switch
           className="chips"
           label={words.area}
@@ -60,7 +60,7 @@ export function RulesTool() {
           onChange={(event) => setText(event.target.value)}
           placeholder={words.search(RULES.length)}
           aria-label={words.filter}
-          className="field ml-auto w-[128px] max-w-[220px] flex-1 placeholder:text-ink-3"
+          className="field ml-auto w-[128px] min-w-[128px] max-w-[220px] flex-1 placeholder:text-ink-3"
         />
       </div>
       <div className="min-h-0 flex-1 px-[14px] sm:overflow-y-auto">

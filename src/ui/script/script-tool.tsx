@@ -30,7 +30,7 @@ export function ScriptTool() {
           <RunStrip />
         </div>
       )}
-      <div className="grid grid-cols-1 @3xl:grid-cols-2">
+      <div className="grid grid-cols-1 @3xl:grid-cols-[minmax(0,1fr)_max(340px,32%)]">
         <div>
           <Head />
           <div className="px-[14px]">
@@ -105,10 +105,12 @@ function CommandList() {
     wordsOf: (command) => stepWords(command, commands),
     refusedWords: say.timeline.refused,
   });
-  if (commands.length === 0) return <p className="text-ink-3">{say.script.none}</p>;
+  if (commands.every(isContinuation)) return <p className="text-ink-3">{say.script.none}</p>;
   return (
     <ol aria-label={say.script.commands}>
       {commands.map((command, index) => {
+        // The page adds this command by itself, when a run goes past its end.
+        if (isContinuation(command)) return null;
         const flag = flags.find((each) => each.command === index);
         const words = asLine(withIds(flag?.words ?? stepWords(command, commands)));
         return (
@@ -122,7 +124,7 @@ function CommandList() {
               <span className={`min-w-0 break-words ${flag?.pending === true ? 'text-ink-3' : ''}`}>
                 {words}
               </span>
-              {isMine(command) && !isContinuation(command) && (
+              {isMine(command) && (
                 <span className="text-2xs font-semibold text-accent">{say.script.yours}</span>
               )}
             </button>

@@ -11,7 +11,7 @@ export const dock = {
       messages: 'Messages',
       inspector: 'Inspector',
       rules: 'Rules',
-      variant: 'Variant',
+      variant: 'Compare',
       script: 'Script',
       servers: 'Servers',
       heat: 'Heatmap',

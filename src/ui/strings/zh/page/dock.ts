@@ -11,7 +11,7 @@ export const dock: Said<typeof english> = {
       messages: '消息',
       inspector: '检视',
       rules: '规则',
-      variant: '变体',
+      variant: '比较',
       script: '脚本',
       servers: '服务器',
       heat: '热力图',
