@@ -159,6 +159,7 @@ const CASES: Readonly<Record<ActionKind, Case | null>> = {
   heal: traced('heal id=f', 'fault.healed', { before: FAULT }),
   reroll: null,
   continueRun: null,
+  hotRegion: null,
   expectRecovery: null,
   dropMessage: null,
   delayMessage: null,

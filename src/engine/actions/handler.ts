@@ -65,6 +65,7 @@ export interface Stage extends Situation {
     expectRemoval(id: ChangefeedId): void;
     expectsRemoval(id: ChangefeedId): boolean;
     makeEndless(): void;
+    expectBurst(): void;
     readonly keysWritten: ReadonlySet<string>;
   };
   /** Gives an order to a server, and follows it up in the name of whoever is acting. */

@@ -90,7 +90,7 @@ function targetOf(id: RegionId, target: RegionId | undefined, world: World): Reg
 }
 
 /** As PD knows it. */
-function regionOf(id: RegionId, world: World): Region | null {
+export function regionOf(id: RegionId, world: World): Region | null {
   return pdOf(world).state.regionById(id)?.region ?? null;
 }
 

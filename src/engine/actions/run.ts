@@ -1,10 +1,15 @@
+import { must } from '../../base/assert.ts';
+import { decodeRawKey, encodeRawKey } from '../../model/key.ts';
+import { type KeyRange, rangeContains } from '../../model/region.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { lightLoadOf, steadyWorkloadsOf } from '../../scenario/workloads/steady.ts';
 import type { World } from '../../sim/world.ts';
-import type { ClientContinue } from '../../systems/client/index.ts';
+import type { ClientBurst, ClientContinue } from '../../systems/client/index.ts';
 import { CLIENT, clientProcesses } from '../servers/clients.ts';
 import type { Handlers } from './handler.ts';
 import { ORDER_BYTES, tell } from './orders.ts';
+import { whyDown, whyNoPd } from './refusals.ts';
+import { regionOf } from './regions.ts';
 
 export const RUN_HANDLERS = {
   continueRun: {
@@ -19,7 +24,31 @@ export const RUN_HANDLERS = {
       continueLoads(scenario, world);
     },
   },
+  hotRegion: {
+    whyNot: ({ region: id }, { world, standing }) => {
+      if (standing.lost) return ['no.upstream-left'];
+      if (standing.demand !== null) return ['no.recovery-demanded'];
+      const down = whyDown(CLIENT, world) ?? whyNoPd(world);
+      if (down !== null) return down;
+      const region = regionOf(id, world);
+      if (region === null) return ['no.region', id];
+      return prefixIn(region) === undefined ? ['no.raw-keys-in', id] : null;
+    },
+    perform: ({ region, perSecond, forUs }, { world, progress }) => {
+      const prefix = must(prefixIn(must(regionOf(region, world), 'the hot Region')), 'a prefix');
+      const order: ClientBurst = { kind: 'client.burst', bytes: ORDER_BYTES, prefix, perSecond, forUs };
+      progress.expectBurst();
+      tell(CLIENT, order, world);
+    },
+  },
 } satisfies Partial<Handlers>;
+
+/** A prefix of raw keys that all lie in the range. Changefeeds often begin at `a`, so the first Region prefers keys from there. */
+function prefixIn(range: KeyRange): string | undefined {
+  return ['a!hot', `${decodeRawKey(range.startKey)}!hot`].find((prefix) =>
+    [prefix, `${prefix}~`].every((key) => rangeContains(range, encodeRawKey(key))),
+  );
+}
 
 /** Tells every client that is up. One that was told before does nothing. */
 export function continueLoads(scenario: ScenarioDoc, world: World): void {

@@ -85,6 +85,7 @@ const BEFORE_SWITCHOVER: ReadonlySet<ActionKind> = new Set<ActionKind>([
   'cas',
   'batchPut',
   'batchDelete',
+  'hotRegion',
   'txnBegin',
   'updateChangefeed',
   'splitSpans',

@@ -8,6 +8,7 @@ import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document
 import { isEndless, readersOf } from '../../scenario/workloads/traits.ts';
 import { keyOf } from '../../systems/client/index.ts';
 import { CLIENT, dealWorkloads } from '../servers/clients.ts';
+import { isBurst } from '../../systems/client/index.ts';
 
 /** Enough for a small run to be read back whole, and little to carry in a large one. */
 const KEYS_WRITTEN_MAX = 128;
@@ -41,6 +42,7 @@ export class Progress {
   steps = 0;
   private writesOutstanding = 0;
   private jobsOutstanding = 0;
+  private burstsOutstanding = 0;
   /** Keys of the first round of puts without an answer; null when nobody waits for that. */
   private firstRound: Set<string> | null;
 
@@ -79,6 +81,18 @@ export class Progress {
     this.changefeeds = new Set([...this.changefeeds, id]);
   }
 
+  /** A command has added a load that ends by itself. */
+  expectBurst(): void {
+    this.burstsOutstanding++;
+  }
+
+  private onFinished(workload: string, ts: Ts): void {
+    if (isBurst(workload)) {
+      this.burstsOutstanding--;
+      this.onAcked(ts);
+    } else this.finished.set(workload, ts);
+  }
+
   /** The load goes on for ever. */
   makeEndless(): void {
     this.finite = null;
@@ -110,6 +124,7 @@ export class Progress {
       case 'process.crashed':
         if (event.process === CLIENT) {
           this.writesOutstanding = 0;
+          this.burstsOutstanding = 0;
           this.finished = new Map([...this.finished].filter(([id]) => this.readers.includes(id)));
         }
         return false;
@@ -126,7 +141,7 @@ export class Progress {
         this.onAcked((event.ts + 1) as Ts);
         return true;
       case 'workload.finished':
-        this.finished.set(event.workload, event.ts);
+        this.onFinished(event.workload, event.ts);
         return true;
       case 'workload.resumed':
         this.finished.delete(event.workload);
@@ -162,14 +177,18 @@ export class Progress {
 
   /** Above all that the workloads wrote; null while one of them runs. */
   endOfWrites(scenario: ScenarioDoc): Ts | null {
-    return this.finished.size < scenario.workload.length
+    return this.finished.size < scenario.workload.length || this.burstsOutstanding > 0
       ? null
       : [...this.finished.values()].reduce(maxTs, this.newestAcked);
   }
 
   /** No workload runs and no schema change is open. A run needs no workload for this. */
   get haveWritesEnded(): boolean {
-    return this.finite !== null && this.finished.size >= this.finite.length && this.jobsOutstanding === 0;
+    return (
+      this.finite !== null &&
+      this.finished.size >= this.finite.length &&
+      this.jobsOutstanding + this.burstsOutstanding === 0
+    );
   }
 
   /** Every changefeed and streaming cluster has passed the end of the writes. */
@@ -214,6 +233,7 @@ export class Progress {
     copy.keysWritten = this.keysWritten;
     copy.writesOutstanding = this.writesOutstanding;
     copy.newestAcked = this.newestAcked;
+    copy.burstsOutstanding = this.burstsOutstanding;
     copy.jobsOutstanding = this.jobsOutstanding;
     copy.firstRound = this.firstRound === null ? null : new Set(this.firstRound);
 

@@ -43,7 +43,9 @@ const GROUPS = [
   DISASTER_ACTIONS,
 ].map((group) => ACTION_KINDS.filter((kind) => kind in group));
 /** These are nothing that an operator can do. */
-const OPERATIONS = ACTION_KINDS.filter((kind) => !['reroll', 'expectRecovery', 'continueRun'].includes(kind));
+const OPERATIONS = ACTION_KINDS.filter(
+  (kind) => !['reroll', 'expectRecovery', 'continueRun', 'hotRegion'].includes(kind),
+);
 const SINGLE_KINDS = 8;
 
 /** After these little else can be done, so only one in so many draws of them counts. */

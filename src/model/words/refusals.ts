@@ -161,6 +161,7 @@ export type RefusalSentences = {
   'no.message-twice': [label: string];
 
   'no.run-left': [];
+  'no.raw-keys-in': [region: RegionId];
   'no.continued': [];
   'no.recovery-demanded': [];
   'no.endless-load': [];
@@ -377,6 +378,8 @@ export const refusalWords: WordsFor<RefusalSentences & ExpectationSentences> = {
     `${label} travels on a stream that delivers each message once; only Raft messages can be duplicated`,
 
   'no.endless-load': 'a workload never ends, so the run cannot settle; give it an endAtUs',
+  'no.raw-keys-in': (region) =>
+    `this load writes raw keys, and Region ${region} has no room for them: it holds table rows, or is too narrow`,
   'no.continued': 'the run has already been continued',
   'no.recovery-demanded': 'expectRecovery is waiting for the load to end',
   'no.run-left': 'the run has ended; go back to change what happens',

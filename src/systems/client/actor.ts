@@ -16,9 +16,10 @@ import type { Actor, Context, Message, Timer } from '../../sim/actor.ts';
 import type { Answer, Call, CallSpec } from '../tikv-client/call.ts';
 import { workOf } from '../tikv-client/txn/send.ts';
 import { awaitedLocks } from '../tikv-client/txn/work.ts';
+import { burstSpec, isBurst } from './burst.ts';
 import { DdlQueue, transactionOf } from './ddl-queue.ts';
 import type { JobTimer } from './ddl-queue.ts';
-import type { ClientContinue, ClientDo, ClientStatement, SubmitDdl } from './msg.ts';
+import type { ClientBurst, ClientContinue, ClientDo, ClientStatement, SubmitDdl } from './msg.ts';
 import type { Ending, OperationHost } from './operation.ts';
 import { operationOf } from './operations/index.ts';
 import { namedTxn, scriptOf, skipStatement } from './operations/named-txn.ts';
@@ -34,7 +35,7 @@ import type { Caller, ClientHost } from '../tikv-client/caller.ts';
 import { TikvClient } from '../tikv-client/client.ts';
 import type { ClientTimer } from '../tikv-client/client.ts';
 import type { Workload } from './workload.ts';
-import { makeWorkload } from './workloads/index.ts';
+import { makeWorkload, type WorkloadSpec } from './workloads/index.ts';
 
 type ActorTimer =
   | { readonly kind: 'client.begin'; readonly workload: number }
@@ -194,6 +195,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   start(ctx: Context): void {
     const now = ctx.monotonicUs();
     this.workloads.forEach((workload, index) => {
+      if (isBurst(workload.id)) return;
       const timer: ActorTimer = { kind: 'client.begin', workload: index };
       ctx.setTimer(Math.max(0, workload.startAtUs - now), timer);
     });
@@ -213,6 +215,8 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
       for (const workload of this.workloads) workload.stopped = true;
     } else if (message.kind === 'client.continue') {
       this.onContinue(message as ClientContinue, ctx);
+    } else if (message.kind === 'client.burst') {
+      this.addWorkload(burstSpec(message as ClientBurst, this.workloads.length, ctx.monotonicUs()), ctx);
     } else this.tikv.receive(from, message, this, ctx);
   }
 
@@ -285,6 +289,7 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     next.lastId = this.lastId;
     next.ddl = this.ddl.afterCrash();
     next.workloads = this.workloads.map((workload) => workload.anew(this.run + 1));
+    for (const workload of next.workloads) if (isBurst(workload.id)) workload.active = 0;
     next.slots = this.slots.afterCrash();
     return next;
   }
@@ -301,14 +306,16 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
     }
   }
 
+  private addWorkload(spec: WorkloadSpec, ctx: Context): void {
+    const index = this.workloads.length;
+    const place = { firstThread: this.threads, run: this.run, tables: this.options.tables };
+    this.workloads.push(makeWorkload(spec, place));
+    this.slots.addThreads(index, spec.threads);
+    this.onBegin(index, ctx);
+  }
+
   private onContinue({ workloads, added }: ClientContinue, ctx: Context): void {
-    if (added !== null && this.workloads.length === 0) {
-      this.workloads.push(
-        makeWorkload(added, { firstThread: 0, run: this.run, tables: this.options.tables }),
-      );
-      this.slots.addThreads(0, added.threads);
-      this.onBegin(0, ctx);
-    }
+    if (added !== null && this.workloads.every(({ id }) => isBurst(id))) this.addWorkload(added, ctx);
     for (const workload of this.workloads) {
       if (workload.continued || !workloads.includes(workload.id)) continue;
       workload.continued = true;

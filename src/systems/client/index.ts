@@ -1,5 +1,6 @@
 /** The entry point of the client for the engine. Other systems import `msg.ts` only. */
 export { ClientActor } from './actor.ts';
+export { isBurst } from './burst.ts';
 export type { ClientOptions, ClientTotals } from './options.ts';
 export { keyOf, valueOf } from './keys.ts';
 export type { BatchItem, BatchSpec } from './operations/batch.ts';

@@ -35,6 +35,14 @@ export interface ClientContinue extends Message {
   readonly added: WorkloadSpec | null;
 }
 
+/** Extra writes to a few keys with this prefix. A crash of the client ends them. */
+export interface ClientBurst extends Message {
+  readonly kind: 'client.burst';
+  readonly prefix: string;
+  readonly perSecond: number;
+  readonly forUs: number;
+}
+
 /** A schema change, with its statement. */
 export interface SubmitDdl extends Message {
   readonly kind: 'client.ddl';

@@ -1,4 +1,4 @@
-import { formatDuration } from '../../../../model/time.ts';
+import { formatDuration, US_PER_S } from '../../../../model/time.ts';
 import type { ActionSentences } from '../../../../model/actions/index.ts';
 import type { ReadPolicy } from '../../../../model/reads.ts';
 import { staleness } from '../../../../model/words/amounts.ts';
@@ -96,6 +96,8 @@ export const actionsZh: WordsFor<ActionSentences> = {
   'do.begin-fault-of-kind': (id, kind) => `注入故障 ${id}：${kind}`,
   'do.reroll': (salt) => `从此刻起改用另一组随机数（第 ${salt} 个分支）`,
   'do.continue-run': '继续运行',
+  'do.hot-region': (region, perSecond, forUs) =>
+    `让 Region ${region} 成为热点：每秒写入 ${perSecond} 次，持续 ${forUs / US_PER_S} s`,
   'do.expect-recovery': '要求集群恢复',
   'do.heal-fault': (id) => `解除故障 ${id}`,
 

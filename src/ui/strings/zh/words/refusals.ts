@@ -167,6 +167,7 @@ export const refusalsZh: WordsFor<RefusalSentences & ExpectationSentences> = {
   'no.message-twice': (label) => `${label} 所在的流不会重复投递消息，只有 Raft 消息可以重复`,
 
   'no.endless-load': '有负载不会结束，运行无法进入稳定状态，请为该负载设置 endAtUs',
+  'no.raw-keys-in': (region) => `该负载写入 raw key，而 Region ${region} 存放的是表数据，或范围太窄`,
   'no.continued': '本次运行已经延长过',
   'no.recovery-demanded': 'expectRecovery 正在等待负载结束',
   'no.run-left': '运行已结束，请先回退到之前的时刻再操作',

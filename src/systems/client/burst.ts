@@ -1,0 +1,29 @@
+import { US_PER_S } from '../../model/time.ts';
+import type { ClientBurst } from './msg.ts';
+import type { RangesSpec } from './workloads/ranges.ts';
+
+/** No document can give a workload such a name. */
+const ID_PREFIX = 'hot#';
+const THREADS = 16;
+
+export function isBurst(workload: string): boolean {
+  return workload.startsWith(ID_PREFIX);
+}
+
+/** The workload that makes a Region hot. `index` is its place among those of its client. */
+export function burstSpec(
+  { prefix, perSecond, forUs }: ClientBurst,
+  index: number,
+  nowUs: number,
+): RangesSpec {
+  return {
+    kind: 'ranges',
+    id: `${ID_PREFIX}${index}`,
+    threads: THREADS,
+    ranges: [{ from: prefix, puts: 1, gets: 0 }],
+    startAtUs: nowUs,
+    endAtUs: nowUs + forUs,
+    thinkUs: Math.round((THREADS * US_PER_S) / perSecond),
+    valueBytes: 128,
+  };
+}
