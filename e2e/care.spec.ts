@@ -119,7 +119,7 @@ test.describe('by keyboard alone', () => {
     const { leader = 1, stores = [] } = upstream(merged).find(({ id }) => id === 3) ?? {};
     const next = stores.find((store) => store !== leader) ?? 1;
     await focusByArrows(page, leaderName(3));
-    await chooseByKeys(page, `Transfer leader of Region 3 to store ${next}`);
+    await chooseByKeys(page, `Move leader of Region 3 to store ${next}`);
     await forward('the chosen leader', (frame) =>
       upstream(frame).some((row) => row.id === 3 && row.leader === next),
     );
@@ -128,10 +128,10 @@ test.describe('by keyboard alone', () => {
       (id: string, wanted: string) => (frame: { processes: readonly { id: string; health: string }[] }) =>
         frame.processes.some((row) => row.id === id && row.health === wanted);
     await focusByArrows(page, /^Capture A(, owner)?$/);
-    await chooseByKeys(page, 'Kill capture-a');
+    await chooseByKeys(page, 'Kill capture A');
     await forward('it is down', health('capture-a', 'down'));
     await focusByArrows(page, /^Capture A, down/);
-    await chooseByKeys(page, 'Restart capture-a');
+    await chooseByKeys(page, 'Restart capture A');
     await forward('it is up', health('capture-a', 'up'));
     await typeIntoPalette(page, 'Pause store-3');
     await forward('it is paused', health('store-3', 'paused'));

@@ -38,6 +38,9 @@ test('the driver clicks the verbs under a visible pointer, and stops at exact mo
     { at: 4.25, action: 'transferLeader region=1 store=2' },
     { at: expect.any(Number), action: 'kill process=store-3' },
   ]);
+  // These were the words of Freeze up to release 0.5.
+  await demo.choose('process:capture-b', /^Pause capture-b$/, { wait: false });
+  expect((await demo.raftide.commands()).at(-1)?.action).toBe('pause process=capture-b');
   expect(await page.evaluate(() => localStorage.getItem('raftide.theme'))).toBeNull();
 });
 
@@ -84,6 +87,7 @@ test('a mistake in a demo is one line, and the demo can go on @full', async ({ p
       () => demo.choose('store:1', 'Explode'),
       /^choose: store:1 does not offer "Explode"; it offers: .*Kill.*$/,
     ],
+    [() => demo.choose('store:1', 'Restart'), /^choose: refused: store 1 is running$/],
     [() => demo.do('kil process=store-1'), /^do: .*did you mean kill.*$/],
     [() => demo.do('restart process=store-1'), /^do: .*store-1.*$/],
     [() => demo.seek(2 as never), /^seek: expected a time with a unit, such as "1.5s", got 2$/],

@@ -81,18 +81,18 @@ test(
     await choose(
       page,
       thing(page, new RegExp(`^Region ${REGION}, store ${target}, follower`)),
-      `Transfer leader of Region ${REGION} to store ${target}`,
+      `Move leader of Region ${REGION} to store ${target}`,
     );
     await until(page, 'the transfer', (frame) => leaderOf(frame, REGION) === target);
     await expect(thing(page, leaderName(REGION, target))).toBeVisible();
     await expectTold(page, `transfer the leader of Region ${REGION} to store ${target}`);
 
-    await choose(page, thing(page, CAPTURE_UP), `Kill ${CAPTURE}`);
+    await choose(page, thing(page, CAPTURE_UP), 'Kill capture B');
     await until(page, 'the kill', (frame) => healthOf(frame, CAPTURE) === 'down');
     await expect(thing(page, CAPTURE_DOWN)).toBeVisible();
     await expectTold(page, 'kill capture B');
 
-    await choose(page, thing(page, CAPTURE_DOWN), `Restart ${CAPTURE}`);
+    await choose(page, thing(page, CAPTURE_DOWN), 'Restart capture B');
     await until(page, 'the restart', (frame) => healthOf(frame, CAPTURE) === 'up');
     await expect(thing(page, CAPTURE_UP)).toBeVisible();
     await expectTold(page, 'restart capture B');
@@ -128,15 +128,15 @@ test('the same by keyboard alone @full', async ({ page }) => {
 
   // From the palette, by words.
   const target = followerOf(await frameOf(page), REGION);
-  await typeIntoPalette(page, `Transfer leader of Region ${REGION} to store ${target}`);
+  await typeIntoPalette(page, `Move leader of Region ${REGION} to store ${target}`);
   await advanceUntil(page, (frame) => leaderOf(frame, REGION) === target);
   await expect(thing(page, leaderName(REGION, target))).toBeVisible();
 
   await focusByArrows(page, CAPTURE_UP);
-  await chooseByKeys(page, `Kill ${CAPTURE}`);
+  await chooseByKeys(page, 'Kill capture B');
   await advanceUntil(page, (frame) => healthOf(frame, CAPTURE) === 'down');
   await focusByArrows(page, CAPTURE_DOWN);
-  await chooseByKeys(page, `Restart ${CAPTURE}`);
+  await chooseByKeys(page, 'Restart capture B');
   await advanceUntil(page, (frame) => healthOf(frame, CAPTURE) === 'up');
 
   await page.keyboard.press('l');
@@ -172,7 +172,7 @@ test('a copied link opened elsewhere shows the same moment of the same run', asy
   await thing(page, leaderName(REGION)).click();
   await choose(page, thing(page, leaderName(REGION)), `Split Region ${REGION} in the middle`);
   await seek(page, '4.2s');
-  await choose(page, thing(page, CAPTURE_UP), `Kill ${CAPTURE}`);
+  await choose(page, thing(page, CAPTURE_UP), 'Kill capture B');
   await seek(page, '6.123456s');
 
   const link = await copiedBy(page, copyLink(page));

@@ -183,7 +183,7 @@ export async function choose(page: Page, target: Locator, words: string): Promis
   await page.evaluate(() => window.raftide.idle());
 }
 
-/** What was done must be told in the log, and flagged on the run strip. */
+/** What was done must be told in the log, and flagged on the run strip. The log keeps TiKV's word for moving a leader. */
 export async function expectTold(page: Page, words: string): Promise<void> {
   const log = await openTool(page, 'Log');
   // A selection narrows the log.
@@ -192,7 +192,9 @@ export async function expectTold(page: Page, words: string): Promise<void> {
   await page.getByRole('searchbox', { name: 'Filter by words' }).fill(words);
   await expect(page.getByRole('log').getByRole('button').filter({ hasText: words }).first()).toBeVisible();
   await expect(
-    page.getByRole('button', { name: new RegExp(`^${escape(words)}, at `) }).first(),
+    page
+      .getByRole('button', { name: new RegExp(`^${escape(words.replace(/^transfer/, 'move'))}, at `) })
+      .first(),
   ).toBeAttached();
 }
 

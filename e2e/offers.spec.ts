@@ -48,11 +48,10 @@ freshTest(
     await release();
     await expect(item(page, TAKE_OUT)).toBeDisabled();
     await expect(item(page, TAKE_OUT)).toContainText(TOO_FEW);
-    await expect(item(page, /^Restart store 1/)).toBeDisabled();
+    await expect(item(page, /^Restart store 1/)).toHaveCount(0);
     expect(await rowsOf(page)).toEqual(rows);
 
     await page.evaluate(() => window.raftide.do('kill process=store-1'));
-    await expect(item(page, /^Restart store 1/)).toBeEnabled();
     await expect(item(page, /^Kill store 1/)).toContainText('store 1 is already down');
     expect(await rowsOf(page)).toEqual(rows);
 

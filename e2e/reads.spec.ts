@@ -12,7 +12,8 @@ test('a reader is changed with the mouse, and its bill follows', async ({ page }
   await expect(bill).toContainText(/^\$\d+\.\d\d/);
   await expect(bill).not.toContainText('$0.');
   await pill(page, 'leader').click();
-  await expect(page.getByRole('menuitem', { name: /Reader leader: from the leader/ })).toBeDisabled();
+  await expect(page.getByRole('menu')).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: /Reader leader: from the leader/ })).toHaveCount(0);
   await page.getByRole('menuitem', { name: 'Reader leader: from the nearest' }).click();
   await expect(pill(page, 'leader')).toContainText('From the nearest');
   await seek(page, '9s');

@@ -124,7 +124,8 @@ test('flags by keyboard: arrows move, Enter edits, Delete removes', async ({ pag
     .toBeCloseTo(4 + horizon / 200 - horizon / 20, 3);
 
   await page.keyboard.press('Enter');
-  const dialog = page.getByRole('dialog', { name: 'Change what is done' });
+  const dialog = page.getByRole('dialog');
+  await dialog.getByText('As a command').click();
   await dialog.getByRole('textbox', { name: 'Action' }).fill('explode');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect(dialog.getByRole('alert')).toContainText('no action "explode"');
@@ -135,7 +136,7 @@ test('flags by keyboard: arrows move, Enter edits, Delete removes', async ({ pag
   expect(await commands(page)).toEqual([{ at: 2.5, action: 'pause process=store-2' }]);
   expect((await frameOf(page)).stores.map((store) => store.health)).toContain('paused');
 
-  await flag(page, /pause/i).focus();
+  await flag(page, /freeze/i).focus();
   await page.keyboard.press('Delete');
   await expect.poll(() => commands(page)).toEqual([]);
   await page.keyboard.press('ControlOrMeta+z');
@@ -154,7 +155,7 @@ test('a click on the run strip goes to that moment; Script edits and removes a c
   await expect.poll(async () => (await momentOf(page)).at / 1e6).toBeCloseTo(2, 0);
 
   await page.getByRole('button', { name: 'Edit: Kill store 1' }).click();
-  const dialog = page.getByRole('dialog', { name: 'Change what is done' });
+  const dialog = page.getByRole('dialog', { name: 'Kill a process' });
   await dialog.getByRole('textbox', { name: 'Moment' }).fill('1s');
   await dialog.getByRole('button', { name: 'Save' }).click();
   await expect.poll(() => commands(page)).toEqual([{ at: 1, action: 'kill process=store-1' }]);

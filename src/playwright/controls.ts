@@ -10,6 +10,8 @@ import type { RemoteApi } from './remote.ts';
 export interface Offer {
   readonly element: Locator;
   readonly words: string;
+  /** Its words in earlier releases. */
+  readonly formerly?: string;
   /** Null where something has to be typed first, or nothing can be done. */
   readonly action: Action | null;
   /** '' when it can be clicked, else why not. */
@@ -161,7 +163,7 @@ export class Controls {
   /** Opens the menu of a thing with a right click. */
   async menu(step: string, ref: EntityRef): Promise<readonly Offer[]> {
     await this.click(step, await this.thing(step, ref), 'right');
-    const items = this.page.getByRole('menuitem');
+    const items = this.page.getByRole('menuitem').or(this.page.locator('[data-omitted]'));
     await items
       .first()
       .waitFor({ timeout: this.timeoutMs })
@@ -174,6 +176,7 @@ export class Controls {
     const read = await items.evaluateAll((all: HTMLElement[]) =>
       all.map((item) => ({
         words: item.firstChild?.textContent ?? '',
+        formerly: item.dataset['formerly'] ?? item.firstChild?.textContent ?? '',
         action: item.dataset['action'] ?? 'null',
         impossible: item.querySelector('span')?.textContent ?? '',
       })),

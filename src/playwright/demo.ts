@@ -176,7 +176,10 @@ export class Demo {
     await this.raftide.pause();
     await this.controls.showEverything();
     const offers = (await this.controls.menu('choose', ref)).filter(({ action }) => action !== null);
-    const offer = offers.find((each) => contains(each.words, words));
+    // The former words come first, so that a program keeps choosing what it chose.
+    const offer =
+      offers.find((each) => contains(each.formerly ?? each.words, words)) ??
+      offers.find((each) => contains(each.words, words));
     if (offer !== undefined) return this.take('choose', offer, options);
     await this.controls.closeMenu();
     const all = offers.map((each) => each.words).join('; ') || 'no action';

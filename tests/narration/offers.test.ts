@@ -49,8 +49,11 @@ test.each(['first-light', 'fr-vs-leader', 'ddl-by-name'])(
   'what asks for a value in %s is open until the processes are down',
   (id) => {
     const run = engineAt(storyOf(id, { commands: [] }), 500_000);
+    // A fault can also begin while its process is down.
     const reasons = () =>
-      judgedBy(run, allOffers(run.frame())).flatMap((each) => (isReady(each) ? [] : each.impossible));
+      judgedBy(run, allOffers(run.frame())).flatMap((each) =>
+        isReady(each) || each.group === 'faults' ? [] : each.impossible,
+      );
     expect([...new Set(reasons())]).toEqual(['']);
     for (const { id: process } of run.frame().processes) run.act({ do: 'kill', process });
     expect(reasons()).not.toContain('');

@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
-import { messageOf } from '../base/refs.ts';
+import { isZone, messageOf } from '../base/refs.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
 import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
 import type { Verb } from '../narration/verbs.ts';
@@ -69,16 +69,18 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
       ))}
       {verbs.length > 0 && <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />}
       <MenuLabel className="px-[9px] pt-1 pb-[6px] text-2xs font-semibold text-ink-3">{name}</MenuLabel>
-      <MenuItem
-        className="menu-item"
-        onSelect={() => {
-          returnToFlight(controller, messageOf(target));
-          controller.select(target);
-          showTool(controller, 'inspector');
-        }}
-      >
-        {say.menu.inspect}
-      </MenuItem>
+      {!isZone(target) && (
+        <MenuItem
+          className="menu-item"
+          onSelect={() => {
+            returnToFlight(controller, messageOf(target));
+            controller.select(target);
+            showTool(controller, 'inspector');
+          }}
+        >
+          {say.menu.inspect}
+        </MenuItem>
+      )}
       {hasSorter(frame, target) && (
         <MenuItem
           className="menu-item"
@@ -91,10 +93,7 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
         </MenuItem>
       )}
       {store.getState().embed === null && (
-        <MenuItem
-          className="menu-item"
-          onSelect={() => store.setState({ paletteOpen: true, paletteText: '' })}
-        >
+        <MenuItem className="menu-item" onSelect={() => store.setState({ paletteOpen: true })}>
           {say.story.verbs.everything}
         </MenuItem>
       )}

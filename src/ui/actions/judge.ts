@@ -1,22 +1,25 @@
 import { useEffect, useState } from 'react';
 import { samePlain } from '../../base/same.ts';
+import type { Action } from '../../model/command.ts';
 import type { Offer } from '../offers/offer.ts';
 import { actionToJudge, withRefusals } from '../offers/refusals.ts';
 import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 
 /** Asks the engine which of the offers it would refuse at its cursor. */
-export async function judge<O extends Offer>(
-  { engine, store }: Page,
-  offers: readonly O[],
-): Promise<readonly O[]> {
-  const answers = await engine.impossible(offers.map(actionToJudge));
-  const { frame, arrows } = store.getState();
+export async function judge<O extends Offer>(page: Page, offers: readonly O[]): Promise<readonly O[]> {
+  const refusals = await refusalsOf(page, offers.map(actionToJudge));
+  const { frame } = page.store.getState();
+  return frame === null ? offers : withRefusals(frame, offers, refusals);
+}
+
+export async function refusalsOf({ engine, store }: Page, actions: readonly Action[]) {
+  const answers = await engine.impossible(actions);
+  const { arrows } = store.getState();
   // A message that has arrived but is still drawn stays on offer: a click goes back to its flight.
-  const refusals = answers.map((why) =>
+  return answers.map((why) =>
     why?.[0] === 'no.message' && arrows.some(({ message }) => message.seq === why[1]) ? null : why,
   );
-  return frame === null ? offers : withRefusals(frame, offers, refusals);
 }
 
 /**

@@ -1,5 +1,7 @@
 import { Fragment, useState } from 'react';
+import { formerWords } from '../offers/former-words.ts';
 import { isReady, type Offer } from '../offers/offer.ts';
+import { isRedundant } from '../offers/redundant.ts';
 import { usePage } from '../state/context.ts';
 import { MenuItem, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
@@ -12,14 +14,30 @@ export function OfferItems({ offers: given }: { offers: readonly Offer[] }) {
   const named = useRealIds();
   const [offers] = useState(given);
   const judged = useJudged(offers);
-  return (judged ?? offers).map((offer, i) => (
+  const [{ frame }] = useState(() => page.store.getState());
+  const omitted = offers.map((offer) => frame !== null && isRedundant(offer, frame));
+  const rows = (judged ?? offers).filter((_, i) => omitted[i] === false);
+  const dataOf = (offer: Offer) => ({
+    'data-action': isReady(offer) ? JSON.stringify(offer.action) : undefined,
+    'data-formerly': named(formerWords(offer)),
+  });
+  // The demo driver reads these, to tell a program why it cannot choose one.
+  const reasons = (judged ?? [])
+    .filter(({ impossible }, i) => omitted[i] === true && impossible !== '')
+    .map((offer) => (
+      <div key={offer.words} hidden data-omitted="" {...dataOf(offer)}>
+        {named(offer.words)}
+        <span>{named(offer.impossible)}</span>
+      </div>
+    ));
+  const items = rows.map((offer, i) => (
     <Fragment key={JSON.stringify(offer.action) + offer.words}>
-      {i > 0 && offers[i - 1]?.group !== offer.group && (
+      {i > 0 && rows[i - 1]?.group !== offer.group && (
         <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
       )}
       <MenuItem
         className="menu-item offer-item"
-        data-action={isReady(offer) ? JSON.stringify(offer.action) : undefined}
+        {...dataOf(offer)}
         aria-busy={judged === null}
         disabled={offer.impossible !== ''}
         title={named(offer.impossible)}
@@ -32,4 +50,5 @@ export function OfferItems({ offers: given }: { offers: readonly Offer[] }) {
       </MenuItem>
     </Fragment>
   ));
+  return [...items, ...reasons];
 }

@@ -54,9 +54,18 @@ export function clientVerbsIn({
   return [clientVerb(scenario, commands, frame, chosenRegion(frame, selection, lastRegion))];
 }
 
-function verbIn(state: UiState, id: VerbId): Verb | undefined {
+export function allVerbsIn(state: UiState): readonly Verb[] {
   const { shown, more } = verbsIn(state, narrate(state, state.frame, state.cursor).highlights.transfer);
-  return [...shown, ...more].find((verb) => verb.id === id);
+  return [...shown, ...more];
+}
+
+function verbIn(state: UiState, id: VerbId): Verb | undefined {
+  return allVerbsIn(state).find((verb) => verb.id === id);
+}
+
+/** The first story's load is too light to show what Split and Move leader cost. */
+export function needsTestWrite({ scenario }: UiState): boolean {
+  return scenario?.id === aStoreDies.id;
 }
 
 /** Carries a verb out, or says why not. Where it is no longer possible, the run goes back first. */
@@ -102,8 +111,6 @@ async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   store.setState({ clicked: action });
   if (id === 'transfer' && action.do === 'txnBegin')
     controller.select(refTo.txn({ name: action.txn, startTs: 0 }));
-  // The first story's load is too light to show what Split and Move leader cost.
-  const sendsTestWrite = store.getState().scenario?.id === aStoreDies.id;
-  await actTogether(controller, action, verb.also, sendsTestWrite);
+  await actTogether(controller, action, verb.also, needsTestWrite(store.getState()));
   if (store.getState().clicked === action) store.setState({ clicked: null });
 }

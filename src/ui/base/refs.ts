@@ -86,3 +86,7 @@ export function stillThere(ref: EntityRef, frame: Frame): boolean {
   if (store !== null) return frame.stores.some((row) => row.id === store);
   return true;
 }
+
+export function isZone(ref: EntityRef): boolean {
+  return ref.startsWith(refTo.zone(''));
+}

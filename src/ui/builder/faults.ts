@@ -11,7 +11,7 @@ import { stepWords } from '../state/command-words.ts';
 import { say } from '../strings/index.ts';
 import { cityName } from './city-name.ts';
 
-/** What can be dropped on the timeline, each with the actions and faults that it stands for. `more` has all others. */
+/** What can be dropped on the timeline, each with the actions and faults that it stands for. `more` opens a search instead. */
 const CHIPS = {
   kill: ['kill', 'killAz'],
   cut: ['partition-az', 'cut-link'],
@@ -102,12 +102,8 @@ export function offersOf(chip: Chip, frame: Frame): readonly ReadyOffer[] {
   const rank = ({ action }: ReadyOffer): number => kindsOf(chip).indexOf(kindOf(action));
   return allOffers(frame)
     .filter(isReady)
-    .filter(({ action }) => chipOf(action) === chip)
+    .filter((offer) => rank(offer) >= 0)
     .sort((a, b) => rank(a) - rank(b));
-}
-
-function chipOf(action: Action): Chip {
-  return CHIP_IDS.find((chip) => kindsOf(chip).includes(kindOf(action))) ?? 'more';
 }
 
 function kindsOf(chip: Chip): readonly string[] {

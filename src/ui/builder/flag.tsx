@@ -3,7 +3,7 @@ import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import type { TimeAxis } from '../chart/chart.ts';
 import { xOf } from '../chart/time-scale.ts';
-import { useUi } from '../state/context.ts';
+import { usePage, useUi } from '../state/context.ts';
 import { seconds } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { MenuItem, MenuLabel } from '../widgets/menu.tsx';
@@ -65,10 +65,16 @@ export function Flag({ command, index, axis, place, draggedTo, handlers, onMove 
 export function FlagItems({ index, at, onMove }: CommandProps & { at: SimTime }) {
   const { session } = useBuilder();
   const refusal = useRefusal(index);
+  const { store } = usePage();
+  // The form edits the run's command, so the engine must have the document first.
+  const edit = () => session.settled().then(() => store.setState({ editing: index }));
   const words = say.builder;
   return (
     <>
       <MenuLabel className="px-[9px] py-1 text-2xs text-ink-2">{refusal ?? words.at(seconds(at))}</MenuLabel>
+      <MenuItem className="menu-item" onSelect={() => void edit()}>
+        {say.menu.edit}
+      </MenuItem>
       <MenuItem className="menu-item" onSelect={() => onMove(at - US_PER_S)}>
         {words.earlier}
       </MenuItem>

@@ -3,6 +3,7 @@ import { must } from '../../base/assert.ts';
 import { judge } from '../actions/judge.ts';
 import { clamp } from '../base/geometry.ts';
 import { withZoneNames } from '../base/zone-name.ts';
+import { withStageNames } from '../../model/log.ts';
 import { type SimTime, US_PER_S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { say } from '../strings/index.ts';
@@ -20,11 +21,13 @@ import { useBuilder } from './context.ts';
 import { Flag, FlagItems, GRID_US } from './flag.tsx';
 import { layoutFlags } from './layout-flags.ts';
 import { Change, Legend } from './legend.tsx';
+import { MoreActions } from './more-actions.tsx';
 import { useTimeDrag } from './use-time-drag.ts';
 
 const OFFERS_SHOWN = 80;
 
 type Open =
+  | { readonly is: 'more'; readonly at: SimTime }
   | { readonly is: 'offers'; readonly at: SimTime; readonly offers: readonly Choice[] }
   | { readonly is: 'command'; readonly at: SimTime; readonly index: number };
 
@@ -43,7 +46,7 @@ export function Timeline() {
   const axis = axisOf(size, until);
   const poles = commands.map((command) => ({
     x: xOf(axis, command.at),
-    name: withZoneNames(stepWords(command, commands), scenario.cluster),
+    name: withStageNames(withZoneNames(stepWords(command, commands), scenario.cluster)),
   }));
   const flags = layoutFlags(poles, size.w);
   const snapped = (at: SimTime): SimTime =>
@@ -57,7 +60,7 @@ export function Timeline() {
   const offer = async (chip: Chip, at: SimTime) => {
     await session.settled();
     const offers = await choicesAt(page, chip, session.store.getState().scenario, at);
-    setOpen({ is: 'offers', at, offers });
+    setOpen(chip === 'more' ? { is: 'more', at } : { is: 'offers', at, offers });
   };
   const close = () => {
     setOpen(null);
@@ -66,7 +69,7 @@ export function Timeline() {
   const move = (index: number, at: SimTime) => session.edit({ do: 'moveCommand', index, at: snapped(at) });
   // After the last command, with time left to see what follows.
   const usual = snapped(last < moment ? last + (moment - last) * 0.4 : moment / 2);
-  const offeredAt = open?.is === 'offers' ? open.at : null;
+  const offeredAt = open === null || open.is === 'command' ? null : open.at;
   const pending = typeof dragged?.what === 'string' ? dragged.at : offeredAt;
 
   return (
@@ -107,7 +110,8 @@ export function Timeline() {
             <b>{seconds(pending)}</b>
           </div>
         )}
-        {open !== null && (
+        {open?.is === 'more' && <MoreActions at={open.at} onClose={close} />}
+        {open !== null && open.is !== 'more' && (
           <Menu
             label={words.at(seconds(open.at))}
             place={{ position: 'absolute', left: xOf(axis, open.at), top: 0 }}
@@ -146,7 +150,13 @@ function Chips({ handlersOf }: { handlersOf: (chip: Chip) => ComponentProps<'but
     <fieldset aria-label={words.drop}>
       <span>{words.drop}</span>
       {CHIP_IDS.map((chip) => (
-        <button key={chip} type="button" className="btn" aria-haspopup="menu" {...handlersOf(chip)}>
+        <button
+          key={chip}
+          type="button"
+          className="btn"
+          aria-haspopup={chip === 'more' ? 'dialog' : 'menu'}
+          {...handlersOf(chip)}
+        >
           {words.chips[chip]}
         </button>
       ))}

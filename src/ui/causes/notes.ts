@@ -27,6 +27,8 @@ export interface Note {
   readonly words: string;
   /** The whole of it, for a tooltip and a screen reader. */
   readonly sentence: string;
+  /** The id of the fault; of several that add up, the newest. */
+  readonly fault?: string | undefined;
   /** What is left of a timer. */
   readonly share?: number;
 }
@@ -35,7 +37,8 @@ export function notesOf(frame: Frame): Note[] {
   const faults = summed(frame.faults.map(({ says }) => says)).flatMap((says): Note[] => {
     const drawn = drawnAs(says, waitingBehind(says, frame));
     const sentence = endName(tell(says), frame);
-    return drawn === null ? [] : [{ id: sentence, isOneWay: false, region: 0, sentence, ...drawn }];
+    const fault = frame.faults.findLast((each) => placeOf(each.says) === placeOf(says))?.id;
+    return drawn === null ? [] : [{ id: sentence, fault, isOneWay: false, region: 0, sentence, ...drawn }];
   });
   const reconnecting = reconnectingLinks(frame).map((ends): Note => {
     const words = say.causes.reconnecting;
@@ -138,14 +141,24 @@ export function endName(end: string, frame: Frame): string {
 function summed(faults: readonly FaultStatement[]): FaultStatement[] {
   const sums = new Map<string, FaultStatement>();
   for (const says of faults.map(withoutIo)) {
-    const isDelay = says[0] === 'fault.link-slow' || says[0] === 'fault.disk-slow';
-    const key = (isDelay ? says.slice(0, -1) : says).join();
-    const beforeUs = isDelay ? Number(sums.get(key)?.at(-1) ?? 0) : 0;
+    const key = placeOf(says);
+    const beforeUs = isDelay(says) ? Number(sums.get(key)?.at(-1) ?? 0) : 0;
     if (says[0] === 'fault.link-slow')
       sums.set(key, [says[0], says[1], says[2], says[3], beforeUs + says[4]]);
     else sums.set(key, says[0] === 'fault.disk-slow' ? [says[0], says[1], beforeUs + says[2]] : says);
   }
   return [...sums.values()];
+}
+
+function isDelay([kind]: FaultStatement): boolean {
+  return kind === 'fault.link-slow' || kind === 'fault.disk-slow';
+}
+
+/** The same for faults that share a note. */
+function placeOf(says: FaultStatement): string {
+  return withoutIo(says)
+    .slice(0, isDelay(says) ? -1 : undefined)
+    .join();
 }
 
 /** A sick disk has one note, whichever of its writes are affected. */

@@ -133,7 +133,9 @@ function ddlSteps({ op }: ActionOf['ddl'], evidence: Evidence): Step[] {
 const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitRegion: {
     opening(action, evidence) {
-      if (!hasHappened(splitOf(action, evidence).cut, evidence)) return actions().askedToSplit(action.region);
+      const isCut = hasHappened(splitOf(action, evidence).cut, evidence);
+      if (action.key !== undefined) return actions().splitAt(action.region, action.key, isCut);
+      if (!isCut) return actions().askedToSplit(action.region);
       return actions().split(action.region, slowedTestWrite(evidence) !== undefined);
     },
     steps: splitSteps,
@@ -270,6 +272,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   reroll: { ...CHOSEN, steps: () => [] },
   expectRecovery: CHOSEN,
   continueRun: CHOSEN,
+  hotRegion: CHOSEN,
   dropMessage: TAMPERING,
   delayMessage: TAMPERING,
   duplicateMessage: CHOSEN,

@@ -3,10 +3,12 @@ import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { errorsOf, nameOfError } from '../../model/target-errors.ts';
 import { refTo } from '../base/refs.ts';
+import { tellOnStage } from '../base/cause-words.ts';
 import { cutOf } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
-import { offer } from './offer.ts';
+import { undoingOf } from './likely.ts';
+import { askingOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 import { aboutProcess, processWords } from './process-offers.ts';
 
@@ -42,6 +44,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
     offers.push(
       start(`cut-${a.id}-${b.id}`, 'cut-link', ends, say.offers.cutLink(words), about),
       start(`slow-${a.id}-${b.id}`, 'slow-link', ends, say.offers.slowLink(words), about),
+      asking('slow-link', ends, 'addUs', say.offers.byAmount(say.offers.slowLink(words)), about),
       start(`lossy-${a.id}-${b.id}`, 'lossy-link', ends, say.offers.lossyLink(words), about),
     );
   }
@@ -63,6 +66,11 @@ export function faultOffers(frame: Frame): readonly Offer[] {
         about,
       ),
     );
+    // A replica's menu has the offers of its store's process, and is long enough without these.
+    const own = row.kind === 'store' ? about.filter((ref) => ref !== refTo.process(row.id)) : about;
+    offers.push(asking('slow-disk', given, 'addUs', say.offers.byAmount(say.offers.slowDisk(name)), own));
+    if (!isTarget)
+      offers.push(asking('clock-skew', { process: row.id }, 'offsetUs', say.offers.skewClock(name), own));
   }
   for (const row of frame.processes)
     for (const error of errorsOf(row)) {
@@ -77,7 +85,23 @@ export function faultOffers(frame: Frame): readonly Offer[] {
         ),
       );
     }
-  for (const fault of frame.faults) {
+  return [...offers, ...healOffers(frame)];
+}
+
+/** The form gives the fault a name that is still free. */
+function asking(
+  fault: string,
+  given: ActionOf['fault']['with'],
+  asks: string,
+  words: string,
+  about: readonly EntityRef[],
+): Offer {
+  const draft = { do: 'fault', fault, with: given } as const;
+  return askingOffer('faults', draft, asks, words, about, { ...draft, id: 'unnamed' });
+}
+
+function healOffers(frame: Frame): readonly Offer[] {
+  return frame.faults.map((fault) => {
     const strikes = (name: string) => fault.says.some((each) => each === name);
     const about = frame.processes
       .filter((process) => strikes(process.id))
@@ -88,15 +112,19 @@ export function faultOffers(frame: Frame): readonly Offer[] {
         ? zones.includes(a) || zones.includes(b)
         : zones.includes(a) && zones.includes(b),
     );
-    offers.push(
-      offer('faults', { do: 'heal', id: fault.id }, say.offers.heal(tell(fault.says)), [
+    const words = say.offers.undoing(
+      say.offers.likely[undoingOf(fault.fault)],
+      tellOnStage(fault.says, frame),
+    );
+    return {
+      ...offer('faults', { do: 'heal', id: fault.id }, words, [
         ...about,
         ...zones.map((zone) => refTo.zone(zone.id)),
         ...links.map(([a, b]) => refTo.link(a.id, b.id)),
       ]),
-    );
-  }
-  return offers;
+      formerly: say.offers.heal(tell(fault.says)),
+    };
+  });
 }
 
 /** Every link between two zones, once. */

@@ -41,6 +41,11 @@ export function likelyOffers(
 function kindOf(action: Action, { faults }: Frame): string {
   if (action.do === 'fault') return { 'partition-az': 'cut', 'slow-disk': 'slow' }[action.fault] ?? action.do;
   if (action.do !== 'heal') return action.do;
-  const fault = faults.find(({ id }) => id === action.id)?.fault ?? '';
-  return { 'partition-az': 'reconnect', 'slow-disk': 'speedUp' }[fault] ?? action.do;
+  return undoingOf(faults.find(({ id }) => id === action.id)?.fault ?? '');
+}
+
+/** What healing a kind of fault is called. */
+export function undoingOf(fault: string): 'reconnect' | 'speedUp' | 'heal' {
+  if (fault === 'partition-az') return 'reconnect';
+  return fault === 'slow-disk' ? 'speedUp' : 'heal';
 }

@@ -1,10 +1,11 @@
 import type { Action } from '../../model/command.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { Draft } from '../../scenario/actions/index.ts';
-import { formatAction } from '../../scenario/actions/index.ts';
 
 interface Common {
   readonly words: string;
+  /** Its words up to release 0.5, where `formerWords` cannot derive them. */
+  readonly formerly?: string;
   /** Why it cannot be done, or ''. The engine's refusals are added by `withRefusals`. */
   readonly impossible: string;
   readonly about: readonly EntityRef[];
@@ -19,13 +20,16 @@ export interface ReadyOffer extends Common {
   readonly asks: null;
 }
 
-/** A click opens the palette, where the parameter `asks` is typed. */
+/** A click opens the form, with the focus on the parameter `asks`. */
 export interface AskingOffer extends Common {
   readonly action: Draft;
-  readonly asks: 'key' | 'byUs' | 'stalenessUs';
+  readonly asks: string;
   /** A complete action, which the engine judges in place of the draft. */
   readonly example: Action;
 }
+
+/** What a form opens with. */
+export type Question = Pick<AskingOffer, 'action'> & Partial<Pick<AskingOffer, 'asks'>>;
 
 /** An action with its label. Offers are listed from a frame alone, so that menus open at once. */
 export type Offer = ReadyOffer | AskingOffer;
@@ -53,9 +57,4 @@ export function askingOffer(
 
 export function isReady(each: Offer): each is ReadyOffer {
   return each.asks === null;
-}
-
-/** What the palette begins with, for the person to go on: `splitRegion region=2 key=`. */
-export function textToFinish({ action, asks }: AskingOffer): string {
-  return `${formatAction(action)} ${asks}=`;
 }

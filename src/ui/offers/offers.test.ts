@@ -5,8 +5,9 @@ import type { FlightRow } from '../../model/frame.ts';
 import { flightRow, testFrame } from '../base/testing.ts';
 import { changesBetween } from './changes.ts';
 import type { Offer } from './offer.ts';
-import { isReady, textToFinish } from './offer.ts';
+import { isReady } from './offer.ts';
 import { allOffers, offersFor } from './offers.ts';
+import { actionToJudge } from './refusals.ts';
 
 const frame = testFrame();
 const textOf = (offer: Offer) => formatAction(offer.action);
@@ -16,9 +17,7 @@ describe('offersFor', () => {
     const offers = allOffers(frame);
     expect(offers.length).toBeGreaterThan(20);
     for (const offer of offers) {
-      // Of a put the value is still to be typed, too.
-      const rest = offer.action.do === 'put' ? ' value=x' : '';
-      const text = isReady(offer) ? textOf(offer) : `${textToFinish(offer)}x${rest}`;
+      const text = formatAction(actionToJudge(offer));
       const parsed = parseAction(text);
       expect(parsed, text).toMatchObject({ ok: true });
       if (isReady(offer)) expect(parsed).toEqual({ ok: true, value: offer.action });
@@ -64,10 +63,11 @@ describe('offersFor', () => {
     expect(commands('link:az-1/az-2')).toEqual([
       'fault id=cut-az-1-az-2 fault=cut-link from=az:az-1 to=az:az-2',
       'fault id=slow-az-1-az-2 fault=slow-link from=az:az-1 to=az:az-2',
+      'fault fault=slow-link from=az:az-1 to=az:az-2',
       'fault id=lossy-az-1-az-2 fault=lossy-link from=az:az-1 to=az:az-2',
       'heal id=cut-az-1-az-2',
     ]);
-    expect(commands('link:az-2/az-3')).toHaveLength(3);
+    expect(commands('link:az-2/az-3')).toHaveLength(4);
   });
 
   it('offers to cut a zone, and to heal it', () => {
@@ -99,8 +99,7 @@ describe('messages', () => {
       ['duplicateMessage message=1207 byUs=2000000', null],
     ]);
     expect(offers.filter((offer) => offer.impossible !== '')).toEqual([]);
-    for (const offer of offers)
-      expect(parseAction(isReady(offer) ? textOf(offer) : `${textToFinish(offer)}5ms`).ok).toBe(true);
+    for (const offer of offers) expect(parseAction(formatAction(actionToJudge(offer))).ok).toBe(true);
   });
 
   it('say why not: lost, or its sender gone', () => {

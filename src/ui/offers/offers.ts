@@ -2,10 +2,10 @@ import type { ActionKind } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import { messageOf, processOf, refTo, regionOf, storeOf } from '../base/refs.ts';
-import { say } from '../strings/index.ts';
 import { faultOffers } from './fault-offers.ts';
+import { loadOffers } from './load-offers.ts';
 import { messageOffers } from './message-offers.ts';
-import { askingOffer, isReady } from './offer.ts';
+import { isReady } from './offer.ts';
 import type { Offer, ReadyOffer } from './offer.ts';
 import { processOffers } from './process-offers.ts';
 import { regionOffers } from './region-offers.ts';
@@ -26,7 +26,7 @@ export function allOffers(frame: Frame): readonly Offer[] {
     ...faultOffers(frame),
     ...tableOffers(frame),
     ...txnOffers(frame),
-    ...dataOffers(frame),
+    ...loadOffers(frame),
   ];
 }
 
@@ -56,13 +56,4 @@ export function cutsOf(frame: Frame, link: EntityRef): readonly ReadyOffer[] {
   return offersTo(frame, link, 'fault').filter(
     ({ action }) => action.do === 'fault' && action.fault === 'cut-link',
   );
-}
-
-function dataOffers(frame: Frame): readonly Offer[] {
-  if (frame.stores.length === 0) return [];
-  return [
-    askingOffer('data', { do: 'put' }, 'key', say.palette.putKey, [], { do: 'put', key: 'a', value: '1' }),
-    askingOffer('data', { do: 'get' }, 'key', say.palette.getKey, [], { do: 'get', key: 'a' }),
-    askingOffer('data', { do: 'delete' }, 'key', say.palette.deleteKey, [], { do: 'delete', key: 'a' }),
-  ];
 }

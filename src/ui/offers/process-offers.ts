@@ -46,7 +46,7 @@ function captureOffers(frame: Frame): readonly Offer[] {
           offer(
             'processes',
             { do: 'moveSpan', changefeed: id, key: startWords === '−∞' ? '' : startWords, to },
-            say.offers.moveSpan(nameOfSpan(frame.tables?.catalogue, span) ?? span, to),
+            say.offers.moveSpan(nameOfSpan(frame.tables?.catalogue, span) ?? span, say.story.process(to)),
             [...about, refTo.capture(to), ...(holder === undefined ? [] : [refTo.capture(holder)])],
             to === holder ? say.offers.hasSpan : '',
           ),
@@ -60,7 +60,7 @@ function captureOffers(frame: Frame): readonly Offer[] {
     ];
   });
   const drains = captures.map((process) =>
-    offer('processes', { do: 'drainCapture', process }, say.offers.drain(process), [
+    offer('processes', { do: 'drainCapture', process }, say.offers.drain(say.story.process(process)), [
       refTo.capture(process),
       refTo.process(process),
     ]),
@@ -97,7 +97,7 @@ function changefeedsIntoCluster({ changefeeds, targets }: Frame): EntityRef[] {
 
 export function processWords(frame: Frame, id: ProcessId): string {
   const store = frame.stores.find((row) => row.process === id);
-  if (store === undefined) return id;
+  if (store === undefined) return say.story.process(id);
   const name = say.map.storeName(store.id);
   return store.cluster === 'upstream' ? name : say.offers.ofSecondCluster(name);
 }

@@ -1,89 +1,66 @@
 import { useState } from 'react';
-import type { SubmitEvent } from 'react';
-import { formatMoment, parseDuration } from '../../model/time.ts';
-import { textOf } from '../state/command-text.ts';
-import { usePage, useUi } from '../state/context.ts';
+import { samePlain } from '../../base/same.ts';
+import type { Action } from '../../model/command.ts';
+import type { SimTime } from '../../model/time.ts';
+import { formatAction } from '../../scenario/actions/index.ts';
+import { ActionForm } from '../actions/form/action-form.tsx';
+import { wordsOfForm } from '../actions/form/fields.ts';
+import { actAlone } from '../state/act-alone.ts';
 import { editCommand, removeCommand } from '../state/command-edits.ts';
-import { say, tell } from '../strings/index.ts';
-import { Sheet } from '../widgets/dialog.tsx';
+import { usePage } from '../state/context.ts';
+import type { Page } from '../state/page.ts';
+import { say } from '../strings/index.ts';
 
 /** Changes one command of the run: what is done, and when. */
 export function EditCommand() {
-  const { store } = usePage();
-  const { editing, command } = useUi((state) => ({
-    editing: state.editing,
-    command: state.editing === null ? undefined : state.commands[state.editing],
-  }));
+  const page = usePage();
+  const { store, controller } = page;
+  const [{ editing, commands, frame, screen }] = useState(() => store.getState());
+  const command = commands[editing ?? -1];
+  if (editing === null || command === undefined || frame === null) return null;
+  const { at: formerAt, ...former } = command;
   const close = () => {
     store.setState({ editing: null });
     requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-command="${editing}"]`)?.focus());
   };
-  if (editing === null || command === undefined) return null;
-  return (
-    <Sheet title={say.timeline.edit.title} onClose={close}>
-      <Fields index={editing} text={textOf(command)} at={command.at} close={close} />
-    </Sheet>
-  );
-}
-
-function Fields({ index, text, at, close }: { index: number; text: string; at: number; close: () => void }) {
-  const { controller } = usePage();
-  const [action, setAction] = useState(text);
-  const [moment, setMoment] = useState(formatMoment(at).replace(/\s/g, ''));
-  const [problem, setProblem] = useState('');
-  const submit = async (event: SubmitEvent) => {
-    event.preventDefault();
-    const us = parseDuration(moment.replace(/\s/g, ''));
-    if (us === null) {
-      setProblem(say.errors.unknownTime(moment));
-      return;
-    }
-    // An unchanged moment keeps its microseconds, of which the field shows milliseconds.
-    const untouched = moment === formatMoment(at).replace(/\s/g, '');
-    const done = await editCommand(controller, index, untouched ? at : us, action);
-    if (done.ok) close();
-    else setProblem(tell(done.error));
+  const closing = (act: () => Promise<unknown>) => () => {
+    close();
+    void act();
   };
+  const save = async (action: Action, at: SimTime) => {
+    // At a later moment, the command as it is would stand in its own way.
+    const refusal = at > formerAt ? null : await newRefusal(page, action, former, at);
+    if (refusal !== null) return refusal;
+    const done = await editCommand(controller, editing, at, formatAction(action));
+    return done.ok ? null : done.error;
+  };
+  const active = frame.faults.find(
+    ({ id, since }) => former.do === 'fault' && id === former.id && since === formerAt,
+  );
   return (
-    <form onSubmit={(event) => void submit(event)} className="flex flex-col gap-3" noValidate>
-      <label className="flex flex-col gap-1 text-2xs text-ink-2">
-        {say.timeline.edit.action}
-        <input
-          value={action}
-          onChange={(event) => setAction(event.target.value)}
-          className="field num text-sm"
-          spellCheck={false}
-          autoComplete="off"
-        />
-      </label>
-      <label className="flex flex-col gap-1 text-2xs text-ink-2">
-        {say.timeline.edit.at}
-        <input
-          value={moment}
-          onChange={(event) => setMoment(event.target.value)}
-          className="field num w-[140px] text-sm"
-          spellCheck={false}
-          autoComplete="off"
-        />
-      </label>
-      <p className="min-h-[16px] text-2xs text-warn" role="alert">
-        {problem}
-      </p>
-      <div className="flex flex-wrap gap-2">
-        <button type="submit" className="btn btn-ink">
-          {say.timeline.edit.save}
-        </button>
+    <ActionForm question={{ action: former }} at={formerAt} onSubmit={save} onClose={close}>
+      {active !== undefined && screen.kind !== 'builder' && (
         <button
           type="button"
           className="btn"
-          onClick={() => void removeCommand(controller, index).then(() => close())}
+          onClick={closing(() => actAlone(controller, { do: 'heal', id: active.id }))}
         >
-          {say.timeline.edit.remove}
+          {wordsOfForm().healNow}
         </button>
-        <button type="button" className="btn btn-ghost" onClick={close}>
-          {say.timeline.edit.cancel}
-        </button>
-      </div>
-    </form>
+      )}
+      <button type="button" className="btn" onClick={closing(() => removeCommand(controller, editing))}>
+        {say.timeline.edit.remove}
+      </button>
+    </ActionForm>
   );
+}
+
+/** Asks the engine just before `at`. What it also holds against the former action does not count, since another command of that instant may settle it. */
+async function newRefusal({ controller, engine, store }: Page, action: Action, former: Action, at: SimTime) {
+  if (samePlain(action, former)) return null;
+  const { cursor } = store.getState();
+  await controller.seek(Math.max(0, at - 1));
+  const [refusal = null, before] = await engine.impossible([action, former]);
+  await controller.seek(cursor);
+  return samePlain(refusal, before) ? null : refusal;
 }

@@ -31,6 +31,7 @@ const BuilderScreen = lazy(async () => ({
   default: (await import('../builder/builder-screen.tsx')).BuilderScreen,
 }));
 const EditCommand = late(async () => (await import('../script/edit-command.tsx')).EditCommand);
+const NewAction = late(async () => (await import('../actions/form/new-action.tsx')).NewAction);
 const Embedded = lazy(async () => ({ default: (await import('./embedded.tsx')).Embedded }));
 
 const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
@@ -163,7 +164,13 @@ function BuilderOutline() {
 
 function CommandEditor() {
   const isEditing = useUi((state) => state.editing !== null);
-  return <Suspense fallback={null}>{isEditing && <EditCommand />}</Suspense>;
+  const asking = useUi((state) => state.asking);
+  return (
+    <Suspense fallback={null}>
+      {isEditing && <EditCommand />}
+      {asking !== null && <NewAction key={JSON.stringify(asking)} question={asking} />}
+    </Suspense>
+  );
 }
 
 /** Where a dragged file would go. */

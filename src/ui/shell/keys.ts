@@ -71,7 +71,7 @@ export function installKeys(page: Page): () => void {
     '?': always(() => store.setState({ dialog: 'help' })),
     '$mod+KeyK': (event) => {
       event.preventDefault();
-      store.setState((state) => ({ paletteOpen: !state.paletteOpen, paletteText: '' }));
+      store.setState((state) => ({ paletteOpen: !state.paletteOpen }));
     },
     Escape: (event) => {
       if (busy(event) || hidesRun(store.getState().screen)) return;

@@ -3,8 +3,9 @@ import { Popover } from 'radix-ui';
 import { useEffect, useState } from 'react';
 import type { RaftMessageContent } from '../../model/journal.ts';
 import { US_PER_MS } from '../../model/time.ts';
+import { takeOffer } from '../actions/take-offer.ts';
 import { refTo } from '../base/refs.ts';
-import { offersTo } from '../offers/offers.ts';
+import { offersFor, offersTo } from '../offers/offers.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
 import { frameWithMessage, openArrowBeside, returnToFlight, type ArrowSpot } from '../state/messages.ts';
@@ -24,6 +25,8 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowSp
   const frame = frameWithMessage(store.getState(), ref);
   const offers =
     frame === null ? [] : [...offersTo(frame, ref, 'dropMessage'), ...offersTo(frame, ref, 'delayMessage')];
+  const asking =
+    frame && offersFor(frame, ref).find(({ asks, impossible }) => asks !== null && impossible === '');
   const close = () => store.getState().openArrow === key && store.setState({ openArrow: null });
   const words = say.arrow;
   return (
@@ -57,6 +60,17 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowSp
                 {action.do === 'delayMessage' ? words.delay(tickMs(action.byUs / US_PER_MS)) : words.drop}
               </button>
             ))}
+          {asking && (
+            <button
+              type="button"
+              onClick={() => {
+                close();
+                takeOffer(page, asking);
+              }}
+            >
+              {words.delay('…')}
+            </button>
+          )}
           {store.getState().embed === null && (
             <button
               type="button"

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
 import { useJudged } from '../actions/judge.ts';
 import { clientVerbsIn, takeVerb } from '../actions/take-verb.ts';
-import { refTo } from '../base/refs.ts';
+import { isZone, refTo } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
 import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
@@ -19,11 +19,12 @@ interface Props {
   readonly target: EntityRef;
   readonly name: string;
   readonly spot: HTMLElement;
+  readonly onMore: () => void;
   readonly onClose: () => void;
 }
 
 /** A row of buttons beside what was clicked. It is no menu: it leaves the focus where it is, and the next click may go to a verb. */
-export function LikelyActions({ target, name, spot, onClose }: Props) {
+export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
   const { controller, store } = usePage();
   const { frame, hasDock } = useUi(({ shown, embed }) => ({ frame: shown, hasDock: embed === null }));
   const judged = useJudged(useMemo(() => (frame === null ? [] : offersFor(frame, target)), [frame, target]));
@@ -77,11 +78,14 @@ export function LikelyActions({ target, name, spot, onClose }: Props) {
               {say.sorter.name}
             </button>
           )}
-          {hasDock && (
+          {hasDock && !isZone(target) && (
             <button type="button" data-quiet="" onClick={closing(() => showTool(controller, 'inspector'))}>
               {say.menu.inspect}
             </button>
           )}
+          <button type="button" data-quiet="" aria-haspopup="menu" onClick={closing(onMore)}>
+            {say.menu.more}
+          </button>
           <Popover.Arrow width={10} height={5} />
         </Popover.Content>
       </Popover.Portal>

@@ -103,21 +103,30 @@ const SpotButton = memo(function SpotButton({
           // The keyboard, whose clicks have no `detail`, is better served by the menu.
           const showsActions = hasActions && detail > 0 && opened === null;
           setOpened(showsActions ? currentTarget : null);
-          if (showsActions || (!isSelected && !opensAtOnce)) return;
-          const { x: clientX, y: clientY } = centre(boxOf(currentTarget));
-          currentTarget.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX, clientY }));
+          if (!showsActions && (isSelected || opensAtOnce)) openMenuOf(currentTarget);
         }}
       >
         {children}
       </button>
       {opened !== null && isSelected && (
         <Suspense fallback={null}>
-          <LikelyActions target={target} name={name} spot={opened} onClose={() => setOpened(null)} />
+          <LikelyActions
+            target={target}
+            name={name}
+            spot={opened}
+            onMore={() => openMenuOf(opened)}
+            onClose={() => setOpened(null)}
+          />
         </Suspense>
       )}
     </>
   );
 });
+
+function openMenuOf(spot: HTMLElement): void {
+  const { x: clientX, y: clientY } = centre(boxOf(spot));
+  spot.dispatchEvent(new MouseEvent('contextmenu', { bubbles: true, clientX, clientY }));
+}
 
 function boxOf(element: Element): Rect {
   const { x, y, width, height } = element.getBoundingClientRect();

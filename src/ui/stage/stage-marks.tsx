@@ -13,6 +13,8 @@ import { backlogsOf, OpenLog } from './open-log.tsx';
 import { place } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
 import { cutOf } from '../base/cut-zones.ts';
+import { usePage } from '../state/context.ts';
+import { editFault } from '../state/edit-fault.ts';
 
 const ICONS = {
   stall: Pause,
@@ -73,8 +75,18 @@ export function StageMarks(props: RowProps) {
 
 function Pill({ note, box, words, sentence }: PlacedNote & { sentence: string }) {
   const Icon = ICONS[note.icon];
+  const { controller } = usePage();
+  const { fault } = note;
+  const Tag = fault === undefined ? 'span' : 'button';
   return (
-    <span
+    <Tag
+      {...(fault !== undefined && {
+        type: 'button',
+        tabIndex: -1,
+        'data-spot': '',
+        'aria-haspopup': 'dialog',
+        onClick: () => editFault(controller, fault),
+      })}
       className="cause-note"
       data-mark={note.share === undefined ? 'fault' : 'timer'}
       title={sentence}
@@ -84,7 +96,7 @@ function Pill({ note, box, words, sentence }: PlacedNote & { sentence: string })
       {words !== '' && <span aria-hidden="true">{words}</span>}
       <span className="sr-only">{sentence}</span>
       {note.share !== undefined && <Bar share={note.share} />}
-    </span>
+    </Tag>
   );
 }
 

@@ -20,11 +20,24 @@ export function stepWords(command: ScenarioCommand, all: Commands): string {
     );
     if (fault !== undefined) return say.offers.healed(stepWords(fault, all));
   }
-  if (command.do !== 'fault') return wordsOf(command);
+  if (command.do !== 'fault') return renamed(command) ?? wordsOf(command);
   const kind = findFault(command.fault);
   if (!kind.ok) return wordsOf(command);
   const params = kind.value.check(command.with);
   return params.ok ? tell(kind.value.says(params.value)) : wordsOf(command);
+}
+
+/** The stage has its own name for these. The engine's words are part of a run's trace, and stay. */
+function renamed(command: ScenarioCommand): string | null {
+  const words = say.commands;
+  if (command.do === 'transferLeader') return words.moveLeader(command.region, command.store);
+  if (command.do === 'pause') return words.freeze(command.process);
+  return command.do === 'killAz' || command.do === 'restartAz' ? words[command.do](command.az) : null;
+}
+
+/** {@link stepWords} says it better than the run does. */
+export function hasOwnWords(command: ScenarioCommand): boolean {
+  return command.do === 'fault' || command.do === 'heal' || renamed(command) !== null;
 }
 
 /** The label of a button that plays from one moment to another: the first command on its way, if there is one. */
@@ -38,5 +51,5 @@ export function branchWords(branch: Branch, now: Commands): string {
   const own = firstOwn(branch, now);
   return own === null
     ? say.timeline.branchWithout
-    : say.timeline.branchWith(wordsOf(own), formatMoment(own.at));
+    : say.timeline.branchWith(stepWords(own, branch.commands), formatMoment(own.at));
 }

@@ -26,6 +26,7 @@ import type { Commands, Versions } from './versions.ts';
 import type { OpenLog } from '../subjects/open-log.ts';
 import type { Compared } from '../subjects/sides.ts';
 import type { TxnLife } from '../../model/txn-life.ts';
+import type { Question } from '../offers/offer.ts';
 
 export interface Notice {
   readonly id: number;
@@ -59,6 +60,8 @@ export interface RunState extends Choices {
   readonly draft: Draft | null;
   /** The command whose words and moment are being changed. */
   readonly editing: number | null;
+  /** The new action whose form is open. */
+  readonly asking: Question | null;
   /** Newest keyframe at or before the cursor: where a crashed engine is restarted. */
   readonly keyframeAt: SimTime;
   readonly tryNext: string;
@@ -150,6 +153,7 @@ export const NO_RUN: RunState = {
   waiting: null,
   draft: null,
   editing: null,
+  asking: null,
   keyframeAt: 0,
   tryNext: '',
   pendingSeek: null,

@@ -76,8 +76,6 @@ export interface UiState extends RunState {
   /** The popover that asks what to run up to. */
   readonly untilOpen: boolean;
   readonly paletteOpen: boolean;
-  /** What the palette starts with: text already typed. */
-  readonly paletteText: string;
   readonly language: Language;
   /** The page stands inside another one and shows only this view; null: the whole page. */
   readonly embed: EmbedView | null;
@@ -128,7 +126,6 @@ export const INITIAL: UiState = {
   compared: '',
   untilOpen: false,
   paletteOpen: false,
-  paletteText: '',
   language: 'en',
   embed: null,
   dropping: false,

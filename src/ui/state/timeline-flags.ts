@@ -5,6 +5,7 @@ import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { tell } from '../strings/index.ts';
 import { firstViolations } from '../base/violations.ts';
+import { hasOwnWords } from './command-words.ts';
 
 /** Something to point at above the track: a command, done or still to come, or what happened by itself. */
 export interface Flag {
@@ -42,7 +43,8 @@ export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagI
     if (mark === undefined)
       return { at, kind: 'command', words: wordsOf(command), command: index, pending: true };
     const told = tell(mark.says);
-    const words = mark.kind === 'refused' ? refusedWords(told) : told;
+    const did = hasOwnWords(command) ? wordsOf(command) : told;
+    const words = mark.kind === 'refused' ? refusedWords(told) : did;
     return { at, kind: mark.kind, words, command: index, pending: false };
   });
   const alone = [

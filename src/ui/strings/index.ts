@@ -10,6 +10,7 @@ import { browserStorage } from '../storage/storage.ts';
 import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
 import type { ForkWords } from './en/fork/index.ts';
+import type { FormWords } from './form-words.ts';
 
 export type { Strings } from './en/index.ts';
 
@@ -36,6 +37,7 @@ export interface Catalogues {
   readonly checks: Readonly<Record<string, string>>;
   readonly keywords: Readonly<Record<string, readonly string[]>>;
   readonly fork: ForkWords;
+  readonly form: FormWords;
   story(id: string, text: string): string | undefined;
 }
 
@@ -76,6 +78,11 @@ export function tellStory(id: string | undefined, text: string): string {
 /** The words of "Why it broke". The caller brings the English ones, which a first visit does not load. */
 export function forkWords(inEnglish: ForkWords): ForkWords {
   return catalogues?.fork ?? inEnglish;
+}
+
+/** The same for the form of an action. */
+export function formWords(inEnglish: FormWords): FormWords {
+  return catalogues?.form ?? inEnglish;
 }
 
 /** What else a keyword of the stories' search is called in the language of the page. */

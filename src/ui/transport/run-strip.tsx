@@ -8,6 +8,7 @@ import { textWidth } from '../base/text-width.ts';
 import { pastShownUs, windowOf } from '../state/chart-window.ts';
 import { flagsOf } from '../state/timeline-flags.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { withZoneNames } from '../base/zone-name.ts';
 import { stepWords } from '../state/command-words.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
@@ -72,6 +73,7 @@ export function RunStrip() {
   });
   const { w } = useSize(pane);
   const withIds = useRealIds();
+  const zones = useUi((state) => state.scenario?.cluster.azs);
   const horizonUs = heldUs ?? grownUs;
   const axis = useMemo(() => stripAxis(w, horizonUs), [w, horizonUs]);
   const flags = useMemo(() => {
@@ -80,7 +82,7 @@ export function RunStrip() {
       marks: commands.some(isContinuation) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
       commands,
       draft,
-      wordsOf: (command) => stepWords(command, commands),
+      wordsOf: (command) => withZoneNames(stepWords(command, commands), { azs: zones ?? [] }),
       refusedWords: say.timeline.refused,
     });
     return layoutStripFlags(
@@ -88,7 +90,7 @@ export function RunStrip() {
       all.map((flag) => ({ ...flag, words: withStageNames(withNodeNames(withIds(flag.words))) })),
       (words) => textWidth(words, FLAG_FONT) + 2,
     );
-  }, [axis, marks, commands, draft, withIds]);
+  }, [axis, marks, commands, draft, withIds, zones]);
   const paintStill = useCallback<Paint>(
     (ctx, _, colours) => paintFlags(ctx, axis, flags, colours),
     [axis, flags],

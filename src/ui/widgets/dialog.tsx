@@ -4,6 +4,7 @@ import type { ReactNode, RefObject } from 'react';
 import { say } from '../strings/index.ts';
 
 const WIDTHS = {
+  form: 'max-w-[480px]',
   text: 'max-w-[640px]',
   wide: 'max-w-[920px]',
   gallery: 'sheet-gallery max-w-[1180px]',
@@ -21,10 +22,10 @@ export function Sheet({
   children,
 }: {
   title: string;
-  intro?: string;
+  intro?: string | undefined;
   wide?: boolean;
   /** `gallery` uses what a large page has and is nearly the whole of it. */
-  width?: 'text' | 'wide' | 'gallery';
+  width?: keyof typeof WIDTHS;
   /** Stands beside the title, and does not scroll away. */
   tools?: ReactNode;
   /** What has the focus at first, in place of the sheet itself. */

@@ -36,7 +36,6 @@ export const time = {
     branchWith: (words: string, at: string) => `${words} at ${at}`,
     branchWithout: 'without what was done here',
     edit: {
-      title: 'Change what is done',
       action: 'Action',
       at: 'Moment',
       save: 'Save',

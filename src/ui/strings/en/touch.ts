@@ -83,6 +83,15 @@ export const touch = {
     waits: (cause: string) => `it waits: ${cause}`,
     failed: 'it fails',
   },
+  slowStore: {
+    tooMild: (limitUs: number) => `PD ignores a slow disk until its writes take ${brief(limitUs)}.`,
+    change: 'Change the delay…',
+    isOff: 'PD moves no leader away, since evict-slow-store is off.',
+    switchOn: 'Switch it on',
+    several: 'PD evicts leaders only while a single store is slow.',
+    waits: (store: number) => `PD evicts the leaders of store ${store} at a slow score of 100.`,
+    evicted: (store: number) => `PD has found store ${store} slow, and keeps leaders away from it.`,
+  },
   balance: {
     offer: 'Let PD balance',
 

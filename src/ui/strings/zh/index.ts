@@ -7,6 +7,7 @@ import { RULES_ZH } from './rules.ts';
 import { STORIES_ZH } from './stories/index.ts';
 import { LESSONS_ZH } from './lessons/index.ts';
 import { forkZh } from './fork/index.ts';
+import { formZh } from './form.ts';
 
 export { chineseLines } from './log/index.ts';
 export { engineZh } from './words/index.ts';
@@ -15,6 +16,7 @@ export const cataloguesZh: Catalogues = {
   rules: RULES_ZH,
   checks: CHECKS_ZH,
   fork: forkZh,
+  form: formZh,
   keywords: KEYWORDS_ZH,
   story(id, text) {
     const scenario = libraryDoc(id);

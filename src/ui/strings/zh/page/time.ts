@@ -35,7 +35,7 @@ export const time: Said<typeof english> = {
     branch: (words, at) => `切换到另一分支：${words}。分叉点在 ${at}`,
     branchWith: (words, at) => `${words}，在 ${at}`,
     branchWithout: '不含此处的操作',
-    edit: { title: '修改操作', action: '操作', at: '时刻', save: '保存', remove: '删除', cancel: '取消' },
+    edit: { action: '操作', at: '时刻', save: '保存', remove: '删除', cancel: '取消' },
   },
   until: {
     open: '运行直到 …',

@@ -81,6 +81,15 @@ export const touch: Said<typeof english> = {
     waits: (cause) => `等待中：${cause}`,
     failed: '写入失败',
   },
+  slowStore: {
+    tooMild: (limitUs) => `磁盘写入耗时达到 ${brief(limitUs)}，PD 才会处理。`,
+    change: '修改延迟…',
+    isOff: 'evict-slow-store 未开启，PD 不会迁走 leader。',
+    switchOn: '开启',
+    several: '只有一个 store 变慢时，PD 才会驱逐 leader。',
+    waits: (store) => `slow score 达到 100 时，PD 会驱逐 store ${store} 上的 leader。`,
+    evicted: (store) => `PD 判定 store ${store} 过慢，不再让它担任 leader。`,
+  },
   balance: {
     offer: '开启 PD 调度',
 

@@ -1,0 +1,112 @@
+import { Command } from 'cmdk';
+import { useMemo, useState } from 'react';
+import { searchInPage } from '../base/story-search.ts';
+import { say } from '../strings/index.ts';
+import { type Choice, valueOf } from './choices.ts';
+import { readTyped } from './form/entries.ts';
+import { useJudged } from './judge.ts';
+import { rank } from './palette-rank.ts';
+
+/** The value of the row that runs the typed text. It is then the only row, so Enter runs what is highlighted. */
+const TYPED = 'typed';
+
+interface Props {
+  readonly choices: readonly Choice[];
+  readonly placeholder: string;
+  readonly onTyped: (text: string) => void;
+  readonly onClose: () => void;
+}
+
+/** A dialog that searches its choices by words, and takes any action as text. */
+export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
+  const [text, setText] = useState('');
+  // A list that changes under the eyes cannot be read.
+  const [entries] = useState(choices);
+  const actions = useVerdicts(entries);
+  const typed = readTyped(text);
+  // A name alone, such as `scan`, searches the list. With a space behind it, it is that action with its defaults.
+  const looksTyped = /^[a-zA-Z]+ +[a-zA-Z]+=/.test(text.trim()) || (typed.ok && text.endsWith(' '));
+  const filter = useFilter(entries, text);
+  // Stories come last: a word in some description must not take Enter away from a command of that name.
+  const groups = (Object.keys(say.palette.groups) as Choice['group'][]).toSorted(
+    (a, b) => Number(a === 'stories') - Number(b === 'stories'),
+  );
+
+  return (
+    <Command.Dialog
+      open
+      onOpenChange={(open) => {
+        if (!open) onClose();
+      }}
+      label={say.palette.title}
+      filter={filter}
+      overlayClassName="fixed inset-0 z-40 bg-black/35"
+      contentClassName="fixed top-[12vh] left-1/2 z-50 w-[calc(100vw-24px)] max-w-[620px] -translate-x-1/2 overflow-hidden rounded-2xl border border-line bg-panel shadow-float"
+      loop
+    >
+      <Command.Input
+        value={text}
+        onValueChange={setText}
+        placeholder={placeholder}
+        className="h-[48px] w-full border-b border-line bg-transparent px-4 text-[15px] text-ellipsis outline-none placeholder:text-ink-3"
+      />
+      <Command.List className="max-h-[52vh] overflow-y-auto p-[6px]">
+        {looksTyped ? (
+          <Command.Item value={TYPED} className="menu-item" onSelect={() => onTyped(text.trim())}>
+            {say.palette.run(text.trim())}
+            <span className="text-2xs text-ink-3">{typed.ok ? '' : typed.error}</span>
+          </Command.Item>
+        ) : (
+          <Command.Empty className="px-3 py-4 text-xs text-ink-3">{say.palette.none}</Command.Empty>
+        )}
+        {(looksTyped ? [] : groups).map((group) => {
+          const own = actions.filter((action) => action.group === group);
+          if (own.length === 0) return null;
+          return (
+            <Command.Group key={group} heading={say.palette.groups[group]} className="palette-group">
+              {own.map((action) => (
+                <Command.Item
+                  key={valueOf(action)}
+                  value={valueOf(action)}
+                  disabled={action.impossible !== ''}
+                  onSelect={action.run}
+                  className="menu-item offer-item"
+                  title={action.impossible}
+                >
+                  <span className="flex items-baseline gap-3">
+                    <span className="min-w-0 flex-1 truncate">{action.words}</span>
+                    {/* The words say the same: on a narrow page they have the whole line. */}
+                    <span className="num max-w-[45%] shrink-0 truncate text-2xs text-ink-3 max-sm:hidden">
+                      {action.hint}
+                    </span>
+                  </span>
+                  <span className="truncate text-2xs leading-[14px]">{action.impossible}</span>
+                </Command.Item>
+              ))}
+            </Command.Group>
+          );
+        })}
+      </Command.List>
+    </Command.Dialog>
+  );
+}
+
+/** The choices, with the engine's verdict on those that are offers. */
+function useVerdicts(choices: readonly Choice[]): readonly Choice[] {
+  const offers = useMemo(() => choices.flatMap(({ offer }) => offer ?? []), [choices]);
+  const reasons = new Map(useJudged(offers)?.map(({ impossible }, i) => [offers[i], impossible]));
+  return choices.map((choice) => ({ ...choice, impossible: reasons.get(choice.offer) ?? choice.impossible }));
+}
+
+/** Stories are ranked by the library's search, and everything else by its words. */
+function useFilter(choices: readonly Choice[], text: string): typeof rank {
+  const [search] = useState(searchInPage);
+  return useMemo(() => {
+    // Enter on a mistyped action must not open a story that has one of its words.
+    const found = search(text).filter(({ isPartial }) => !isPartial);
+    const scores = new Map<string, number>(found.map(({ id }, place) => [id, 1 / (place + 1)]));
+    const stories = choices.filter(({ group }) => group === 'stories');
+    const ofStory = new Map(stories.map((story) => [valueOf(story), scores.get(story.hint) ?? 0]));
+    return (value, sought) => (value === TYPED ? 1 : (ofStory.get(value) ?? rank(value, sought)));
+  }, [choices, search, text]);
+}

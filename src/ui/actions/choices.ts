@@ -1,0 +1,50 @@
+import { type Draft, formatAction } from '../../scenario/actions/index.ts';
+import { parseAction } from '../../scenario/actions/parse-action.ts';
+import { formerWords } from '../offers/former-words.ts';
+import { isReady, type Offer, offer as readyOffer } from '../offers/offer.ts';
+import { formEn } from '../strings/en/form.ts';
+import type { Strings } from '../strings/index.ts';
+import { DECLARED, fieldsOf, kindOf, wordsOfKind } from './form/fields.ts';
+
+/** A row of the palette. */
+export interface Choice {
+  readonly words: string;
+  readonly hint: string;
+  /** Further words that find it. */
+  readonly searchWords?: string;
+  readonly impossible: string;
+  readonly group: keyof Strings['palette']['groups'];
+  readonly offer?: Offer;
+  readonly run: () => void;
+}
+
+/** What is searched; no two rows have the same. */
+export function valueOf({ group, words, hint, searchWords = '' }: Choice): string {
+  return `${words}\t${hint}\t${searchWords}\t${group}`;
+}
+
+export function choiceOf(offer: Offer, take: (offer: Offer) => void): Choice {
+  const { words, impossible, group, action } = offer;
+  const hint = isReady(offer) ? formatAction(action) : kindOf(action);
+  return { words, impossible, group, offer, hint, searchWords: formerWords(offer), run: () => take(offer) };
+}
+
+/** A row for every action and fault. One that has parameters asks for them. */
+export function declaredChoices(
+  take: (offer: Offer) => void,
+  ask: (draft: Draft) => void,
+): readonly Choice[] {
+  return DECLARED.map((draft) => {
+    const [title, , also = ''] = wordsOfKind(draft);
+    const [english, , alsoEnglish = ''] = wordsOfKind(draft, formEn);
+    const row = {
+      group: 'declared',
+      hint: kindOf(draft),
+      searchWords: `${also} ${english} ${alsoEnglish}`,
+    } as const;
+    const whole = fieldsOf(draft).length === 0 ? parseAction(draft.do) : null;
+    return whole?.ok === true
+      ? { ...choiceOf(readyOffer('processes', whole.value, title, []), take), ...row }
+      : { ...row, words: `${title} …`, impossible: '', run: () => ask(draft) };
+  });
+}

@@ -1,0 +1,165 @@
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { must } from '../../../base/assert.ts';
+import { fail, type Result } from '../../../base/result.ts';
+import type { Action } from '../../../model/command.ts';
+import type { SimTime } from '../../../model/time.ts';
+import { formatAction } from '../../../scenario/actions/index.ts';
+import type { Refused } from '../../../worker/protocol.ts';
+import { refTo } from '../../base/refs.ts';
+import type { Question } from '../../offers/offer.ts';
+import { usePage } from '../../state/context.ts';
+import { frameWithMessage } from '../../state/messages.ts';
+import type { UiState } from '../../state/store.ts';
+import { say } from '../../strings/index.ts';
+import { Sheet } from '../../widgets/dialog.tsx';
+import { actionOf, entriesOf, type Problems, problemsOf, readTyped, withFaultId } from './entries.ts';
+import { FieldRow, Problem } from './field-row.tsx';
+import { fieldsOf, kindOf, momentField, wordsOfForm, wordsOfKind } from './fields.ts';
+import { optionsOf } from './options.ts';
+import { readValue, textOfValue } from './values.ts';
+import './form.css';
+
+interface Props {
+  readonly question: Question;
+  /** The moment of a command that is edited, which gets a field too. */
+  readonly at?: SimTime;
+  /** A refusal keeps the form open. */
+  readonly onSubmit: (action: Action, at: SimTime) => Promise<Refused | null>;
+  readonly onClose: () => void;
+  /** Further buttons. */
+  readonly children?: ReactNode;
+}
+
+/** The form of any action or fault, made from its declaration. */
+export function ActionForm({ question, at, onSubmit, onClose, children }: Props) {
+  const { store, crashed } = usePage();
+  const [frame] = useState(() => frameFor(question, store.getState()));
+  const moment = momentField(say.timeline.edit.at, store.getState().untilUs);
+  const [draft, setDraft] = useState(() => withFaultId(question.action, store.getState().commands));
+  const [entries, setEntries] = useState(() => entriesOf(draft, frame));
+  const [when, setWhen] = useState(textOfValue(moment, at ?? 0));
+  // Null while the command's text follows the fields.
+  const [typed, setTyped] = useState<string | null>(null);
+  const [problems, setProblems] = useState<Problems>({});
+  const first = useRef<HTMLElement>(null);
+  const isBusy = useRef(false);
+  usePausedRun();
+
+  const words = wordsOfForm();
+  const rows = fieldsOf(draft).map((field) => ({ field, options: optionsOf(kindOf(draft), field, frame) }));
+  const asks = question.asks ?? (rows.find(({ options }) => options === null) ?? rows[0])?.field.name;
+  const action = typed === null ? actionOf(draft, entries, frame) : typedAction(typed);
+  const forget = (name: string) => setProblems(({ [name]: _own, '': _whole, ...others }) => others);
+
+  const type = (text: string) => {
+    setTyped(text);
+    setProblems({});
+    const read = readTyped(text);
+    if (!read.ok) return;
+    setDraft(read.value);
+    setEntries(entriesOf(read.value, frame));
+  };
+  const attempt = async (): Promise<Problems | null> => {
+    const us = readValue(moment, when);
+    if (!action.ok || !us.ok) return { ...(!action.ok && action.error), ...(!us.ok && { at: us.error }) };
+    const refusal = await onSubmit(action.value, Number(us.value));
+    return refusal === null ? null : problemsOf(refusal, action.value, frame);
+  };
+  const submit = async (form: HTMLFormElement) => {
+    if (isBusy.current) return;
+    isBusy.current = true;
+    const found = await attempt().finally(() => (isBusy.current = false));
+    if (found === null) return onClose();
+    setProblems(found);
+    form.querySelector<HTMLElement>(`[name="${Object.keys(found)[0]}"]`)?.focus();
+  };
+
+  return (
+    <Sheet
+      title={wordsOfKind(draft)[0]}
+      intro={words.notes[kindOf(draft)]}
+      width="form"
+      focus={first}
+      onClose={onClose}
+    >
+      <form
+        className="action-form"
+        noValidate
+        onSubmit={(event) => {
+          event.preventDefault();
+          submit(event.currentTarget).catch(crashed);
+        }}
+      >
+        {rows.map(({ field, options }) => (
+          <FieldRow
+            key={`${kindOf(draft)}/${field.name}`}
+            ref={field.name === asks ? (control) => void (first.current = control) : undefined}
+            {...{ field, options }}
+            text={entries[field.name] ?? ''}
+            problem={problems[field.name]}
+            onChange={(text) => {
+              setEntries({ ...entries, [field.name]: text });
+              setTyped(null);
+              forget(field.name);
+            }}
+          />
+        ))}
+        {at !== undefined && (
+          <FieldRow field={moment} options={null} text={when} problem={problems['at']} onChange={setWhen} />
+        )}
+        <CommandText text={typed ?? (action.ok ? formatAction(action.value) : '')} onChange={type} />
+        <Problem words={problems['']} />
+        <footer>
+          <button type="submit" className="btn btn-ink">
+            {at === undefined ? words.submit : say.timeline.edit.save}
+          </button>
+          {children}
+          <button type="button" className="btn btn-ghost" onClick={onClose}>
+            {say.timeline.edit.cancel}
+          </button>
+        </footer>
+      </form>
+    </Sheet>
+  );
+}
+
+function CommandText({ text, onChange }: { text: string; onChange: (text: string) => void }) {
+  return (
+    <details>
+      <summary>{wordsOfForm().asText}</summary>
+      <input
+        className="field num"
+        aria-label={say.timeline.edit.action}
+        value={text}
+        spellCheck={false}
+        autoComplete="off"
+        autoCapitalize="off"
+        onChange={({ target }) => onChange(target.value)}
+      />
+    </details>
+  );
+}
+
+function typedAction(text: string): Result<Action, Problems> {
+  const read = readTyped(text);
+  return read.ok ? read : fail({ '': read.error });
+}
+
+/** The stage still draws a message that has arrived, so it can be chosen. */
+function frameFor({ action }: Question, state: UiState) {
+  const frame = 'message' in action ? frameWithMessage(state, refTo.message(action.message)) : state.frame;
+  return must(frame, 'the frame of a form');
+}
+
+/** The run waits while the form is open, so that its choices stay true. */
+function usePausedRun(): void {
+  const { controller, store } = usePage();
+  useEffect(() => {
+    if (!store.getState().playing) return undefined;
+    const { signal } = controller.run.store;
+    controller.pause();
+    return () => {
+      if (!signal.aborted) controller.play();
+    };
+  }, [controller, store]);
+}

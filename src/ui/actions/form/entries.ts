@@ -1,0 +1,101 @@
+import { is } from 'valibot';
+import { fail, ok, type Result } from '../../../base/result.ts';
+import { findFault } from '../../../faults/index.ts';
+import { DECLARATIONS } from '../../../model/actions/index.ts';
+import type { Action } from '../../../model/command.ts';
+import type { Frame } from '../../../model/frame.ts';
+import type { Draft } from '../../../scenario/actions/index.ts';
+import { parseAction, parseActionObject } from '../../../scenario/actions/parse-action.ts';
+import { fieldsOf as schemasOf } from '../../../scenario/actions/shapes.ts';
+import type { Refused } from '../../../worker/protocol.ts';
+import { tellOnStage } from '../../base/cause-words.ts';
+import { tell } from '../../strings/index.ts';
+import { faultOf, type Field, fieldsOf, kindOf, type Value, wordsOfForm } from './fields.ts';
+import { optionsOf } from './options.ts';
+import { expectationOf, readValue, textOfValue } from './values.ts';
+
+/** What stands in the fields of a form, by their names. */
+export type Entries = Readonly<Record<string, string>>;
+
+/** What is wrong, by the name of the field. A problem of the whole action has the name ''. */
+export type Problems = Readonly<Record<string, string>>;
+
+/** The draft's values, and else the defaults. A required field without either takes the declared example, or the first choice. */
+export function entriesOf(draft: Draft, frame: Frame): Entries {
+  const given = valuesOf(draft);
+  const parsed = parseAction(DECLARATIONS[draft.do].example);
+  const example = faultOf(draft)?.example ?? (parsed.ok ? valuesOf(parsed.value) : {});
+  const suggested = (field: Field) => {
+    const options = optionsOf(kindOf(draft), field, frame)?.map(([value]) => value);
+    const value = example[field.name] ?? '';
+    return options === undefined || options.includes(value) ? value : (options[0] ?? '');
+  };
+  return Object.fromEntries(
+    fieldsOf(draft).map((field) => {
+      const value = given[field.name] ?? field.standard ?? (field.optional ? '' : suggested(field));
+      return [field.name, textOfValue(field, value)];
+    }),
+  );
+}
+
+/** The action that the entries make of the draft. What was not changed stays as the draft has it. */
+export function actionOf(draft: Draft, entries: Entries, frame: Frame): Result<Action, Problems> {
+  const given = valuesOf(draft);
+  const fields = fieldsOf(draft);
+  const values: Record<string, Value> = {};
+  const problems: Record<string, string> = {};
+  for (const field of fields) {
+    const { name } = field;
+    const text = entries[name] ?? '';
+    if (text === '' && field.optional && given[name] !== '') continue;
+    const read = readField(draft, field, text, frame);
+    if (!read.ok) problems[name] = read.error;
+    else if (name in given || read.value !== field.standard) values[name] = read.value;
+  }
+  if (Object.keys(problems).length > 0) return fail(problems);
+  const filled = draft.do === 'fault' ? { ...draft, with: values } : { do: draft.do, ...values };
+  const action = parseActionObject(fields.length === 0 ? draft : filled);
+  if (action.ok) return ok(action.value);
+  const [, name = '', line = action.error] = /^\w+: (\w+): (.+)/.exec(action.error) ?? [];
+  return fail(name in entries ? { [name]: line } : { '': action.error });
+}
+
+function readField(draft: Draft, field: Field, text: string, frame: Frame): Result<Value> {
+  if (text === '' && optionsOf(kindOf(draft), field, frame) !== null)
+    return fail(wordsOfForm().expected.choice);
+  const read = readValue(field, text);
+  const schema = schemasOf(draft.do)[field.name];
+  return read.ok && schema !== undefined && !is(schema, read.value) ? fail(expectationOf(field)) : read;
+}
+
+/** Reads a typed action. Unlike a document's, its fault must have the parameters that the catalogue declares. */
+export function readTyped(text: string): Result<Action> {
+  const action = parseAction(text.trim());
+  if (!action.ok || action.value.do !== 'fault') return action;
+  const kind = findFault(action.value.fault);
+  const params = kind.ok ? kind.value.check(action.value.with) : kind;
+  return params.ok ? action : fail(tell(params.error));
+}
+
+/** Puts the engine's refusal beside the last field whose value it names. Names come before numbers, which may be equal by chance. */
+export function problemsOf(refusal: Refused, action: Action, frame: Frame): Problems {
+  if (typeof refusal === 'string') return { '': refusal };
+  const values = valuesOf(action);
+  const parts: readonly unknown[] = refusal;
+  const named = fieldsOf(action).filter(({ name }) => name in values && parts.includes(values[name]));
+  const field = named.findLast(({ name }) => typeof values[name] === 'string') ?? named.at(-1);
+  return { [field?.name ?? '']: tellOnStage(refusal, frame) };
+}
+
+/** A new fault needs a name for healing it, which no other command has. */
+export function withFaultId(draft: Draft, commands: readonly Action[]): Draft {
+  if (draft.do !== 'fault' || draft.id !== undefined) return draft;
+  for (let number = 1; ; number++) {
+    const id = `${kindOf(draft)}-${number}`;
+    if (!commands.some((each) => 'id' in each && each.id === id)) return { ...draft, id };
+  }
+}
+
+function valuesOf(draft: Draft): Readonly<Record<string, Value>> {
+  return draft.do === 'fault' ? (draft.with ?? {}) : { ...draft };
+}

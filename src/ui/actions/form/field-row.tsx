@@ -1,0 +1,87 @@
+import { type RefCallback, useId, useState } from 'react';
+import { useRealIds } from '../../widgets/use-ids.ts';
+import { type Field, wordsOfForm } from './fields.ts';
+import type { Option } from './options.ts';
+import { isBareNumber } from './values.ts';
+
+interface Props {
+  readonly field: Field;
+  /** Null for a field that is typed. */
+  readonly options: readonly Option[] | null;
+  readonly text: string;
+  readonly problem: string | undefined;
+  readonly ref?: RefCallback<HTMLElement> | undefined;
+  readonly onChange: (text: string) => void;
+}
+
+/** A label, its control, and what is wrong with the value. */
+export function FieldRow({ field, options, text, problem, ref, onChange }: Props) {
+  const id = useId();
+  const named = useRealIds();
+  const [initial] = useState(text);
+  const words = wordsOfForm();
+  const control = {
+    id,
+    ref,
+    name: field.name,
+    value: text,
+    className: 'field',
+    'aria-invalid': problem !== undefined,
+    'aria-describedby': `${id}-unit ${id}-problem`,
+    onChange: ({ target }: { target: { value: string } }) => onChange(target.value),
+  };
+  // A command may name something that does not exist at this moment.
+  const absent = [...new Set([initial, text])].filter(
+    (each) => each !== '' && options?.every(([value]) => String(value) !== each),
+  );
+  return (
+    <div className="action-field">
+      <label htmlFor={id}>{field.label}</label>
+      <div>
+        {options === null ? (
+          <input
+            {...control}
+            placeholder={field.ifEmpty}
+            list={field.choices.length > 0 ? `${id}-list` : undefined}
+            spellCheck={false}
+            autoComplete="off"
+            autoCapitalize="off"
+            onFocus={({ target }) => target.select()}
+          />
+        ) : (
+          <select {...control}>
+            {(field.optional || text === '') && (
+              <option value="">{field.optional ? words.byDefault(field.ifEmpty) : words.noChoice}</option>
+            )}
+            {absent.map((value) => (
+              <option key={value}>{value}</option>
+            ))}
+            {options.map(([value, name]) => (
+              <option key={value} value={value}>
+                {named(name)}
+              </option>
+            ))}
+          </select>
+        )}
+        {options === null && field.choices.length > 0 && (
+          <datalist id={`${id}-list`}>
+            {field.choices.map((choice) => (
+              <option key={choice}>{choice}</option>
+            ))}
+          </datalist>
+        )}
+        <span id={`${id}-unit`}>{(text === '' || isBareNumber(text)) && field.unit}</span>
+      </div>
+      <Problem id={`${id}-problem`} words={problem} />
+    </div>
+  );
+}
+
+export function Problem({ id, words }: { id?: string; words: string | undefined }) {
+  const named = useRealIds();
+  return words === undefined ? null : (
+    <p id={id} role="alert">
+      {named(words)}
+    </p>
+  );
+}

@@ -1,0 +1,92 @@
+import { FAULTS, type FaultParam } from '../../../faults/index.ts';
+import type { Param, ValueKind } from '../../../model/actions/declaration.ts';
+import { ACTION_KINDS, DECLARATIONS } from '../../../model/actions/index.ts';
+import { US_PER_MS, US_PER_S } from '../../../model/time.ts';
+import type { Draft } from '../../../scenario/actions/index.ts';
+import { formEn } from '../../strings/en/form.ts';
+import type { FormWords, KindWords } from '../../strings/form-words.ts';
+import { formWords } from '../../strings/index.ts';
+
+/** A parameter of an action or of a fault, as the form shows it. */
+export interface Field extends Pick<Param, 'optional' | 'min' | 'max' | 'choices' | 'tso'> {
+  readonly name: string;
+  readonly type: ValueKind | FaultParam['type'];
+  readonly label: string;
+  /** What holds while an optional field is empty. */
+  readonly ifEmpty: string;
+  /** The default of a fault's parameter. */
+  readonly standard: Value | null;
+  /** The unit of a bare number. */
+  readonly unit: keyof typeof SCALES;
+}
+
+export type Value = string | number;
+
+/** Actions count in microseconds and in parts per million. */
+export const SCALES = { '': 1, ms: US_PER_MS, s: US_PER_S, '%': 10_000 } as const;
+
+const LONG_DURATIONS = new Set(['forUs', 'targetTs', 'safeInterval', 'gcttl']);
+
+/** An empty draft of every action and fault. */
+export const DECLARED: readonly Draft[] = ACTION_KINDS.flatMap((kind): Draft[] =>
+  kind === 'fault' ? FAULTS.map(({ id }) => ({ do: kind, fault: id })) : [{ do: kind } as Draft],
+);
+
+export function wordsOfForm(): FormWords {
+  return formWords(formEn);
+}
+
+export function faultOf(draft: Draft) {
+  return draft.do === 'fault' ? FAULTS.find(({ id }) => id === draft.fault) : undefined;
+}
+
+/** The id of the action, or of its kind of fault. */
+export function kindOf(draft: Draft): string {
+  return faultOf(draft)?.id ?? draft.do;
+}
+
+export function wordsOfKind(draft: Draft, { kinds } = wordsOfForm()): KindWords {
+  return kinds[kindOf(draft)] ?? kinds[draft.do];
+}
+
+export function fieldsOf(draft: Draft): readonly Field[] {
+  const [, labels] = wordsOfKind(draft);
+  return paramsOf(draft).map((param) => {
+    const [label = '', ifEmpty = ''] = [labels[param.name]].flat();
+    return { ...param, label, ifEmpty, unit: unitOf(param) };
+  });
+}
+
+function paramsOf(draft: Draft): readonly Omit<Field, 'label' | 'ifEmpty' | 'unit'>[] {
+  if (draft.do === 'fault')
+    return faultOf(draft)?.params.map((param) => ({ ...param, optional: false })) ?? [];
+  // Its only parameter is the engine's to fill in.
+  if (draft.do === 'continueRun') return [];
+  return Object.entries<Param>(DECLARATIONS[draft.do].params).map(([name, param]) => ({
+    ...param,
+    name,
+    standard: null,
+  }));
+}
+
+function unitOf({ name, type }: Pick<Field, 'name' | 'type'>): Field['unit'] {
+  if (type === 'moment' || type === 'seconds' || LONG_DURATIONS.has(name)) return 's';
+  if (type === 'duration' || type === 'offset') return 'ms';
+  return name === 'lossPpm' ? '%' : '';
+}
+
+/** When a command is carried out. */
+export function momentField(label: string, untilUs: number): Field {
+  return {
+    name: 'at',
+    type: 'duration',
+    label,
+    unit: 's',
+    min: 0,
+    max: untilUs,
+    optional: false,
+    ifEmpty: '',
+    standard: null,
+    choices: [],
+  };
+}

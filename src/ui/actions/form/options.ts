@@ -1,0 +1,103 @@
+import type { Frame, ProcessRow } from '../../../model/frame.ts';
+import { errorsOf } from '../../../model/target-errors.ts';
+import { tellOnStage } from '../../base/cause-words.ts';
+import { zoneInSentence } from '../../base/zone-name.ts';
+import { nodeNumberOf } from '../../narration/design-verbs/views.ts';
+import { processWords } from '../../offers/process-offers.ts';
+import { say } from '../../strings/index.ts';
+import { type Field, type Value, wordsOfForm } from './fields.ts';
+
+export type Option = readonly [value: Value, words: string];
+
+const isCapture = ({ kind }: ProcessRow) => kind === 'capture';
+const isStore = ({ kind }: ProcessRow) => kind === 'store';
+const isNode = ({ id }: ProcessRow) => nodeNumberOf(id) !== undefined;
+
+/** The actions and faults that apply only to some processes. */
+const APPLIES_TO: Readonly<Record<string, (process: ProcessRow) => boolean>> = {
+  moveSpan: isCapture,
+  drainCapture: isCapture,
+  failUpload: isNode,
+  unregisterNode: isNode,
+  txnBegin: ({ kind }) => kind === 'client',
+  'stall-lane': isStore,
+  'lying-disk': isStore,
+  'target-error': (process) => errorsOf(process).length > 0,
+};
+
+/** What a field of the action or fault `kind` can be, named as on the stage. Null for a field that is typed. */
+export function optionsOf(kind: string, field: Field, frame: Frame): readonly Option[] | null {
+  const zones = (prefix: string) =>
+    frame.azs.map(({ id }): Option => [prefix + id, zoneInSentence(frame, id)]);
+  const processes = () =>
+    frame.processes
+      .filter((row) => APPLIES_TO[kind]?.(row) ?? true)
+      .map(({ id }): Option => [id, processWords(frame, id)]);
+  switch (field.type) {
+    case 'choice':
+      return field.choices.map((choice) => [choice, choiceWords(choice)]);
+    case 'region':
+      return regionsOf(frame);
+    case 'store':
+      return frame.stores.filter(isUpstream).map(({ id }) => [id, say.map.storeName(id)]);
+    case 'az':
+      return zones('');
+    case 'process':
+      return processes();
+    case 'endpoint':
+      return [...zones('az:'), ...processes()];
+    default:
+      // These two give something new its name.
+      return kind === 'createChangefeed' || kind === 'txnBegin' ? null : existing(field.name, frame);
+  }
+}
+
+/** Some parameters are declared as a plain name or number, and yet refer to something in the run. */
+function existing(name: string, frame: Frame): readonly Option[] | null {
+  switch (name) {
+    case 'changefeed':
+      return plain(frame.changefeeds.map(({ id }) => id));
+    case 'stream':
+      return plain(frame.streams.map(({ id }) => id));
+    case 'view':
+      return plain(frame.streams.flatMap(({ views }) => views.map((view) => view.name)));
+    case 'reader':
+      return plain(frame.reads?.readers.map(({ id }) => id));
+    case 'txn':
+      return plain(frame.transactions?.open.flatMap((txn) => txn.name ?? []));
+    case 'id':
+      return frame.faults.map(({ id, says }) => [id, tellOnStage(says, frame)]);
+    case 'region':
+      return [[0, choiceWords('all')], ...regionsOf(frame)];
+    case 'message':
+      // The messages of a batch share their number.
+      return [
+        ...new Map(
+          frame.flights.map(({ id, label, from, to }) => [
+            Math.floor(id),
+            say.arrow.name(label, processWords(frame, from), processWords(frame, to)),
+          ]),
+        ),
+      ];
+    default:
+      return null;
+  }
+}
+
+function plain(names: readonly string[] = []): Option[] {
+  return [...new Set(names)].map((name) => [name, name]);
+}
+
+function choiceWords(choice: string): string {
+  return wordsOfForm().choices[choice] ?? choice;
+}
+
+function regionsOf({ regions }: Frame): Option[] {
+  return regions
+    .filter(isUpstream)
+    .map(({ id, startWords, endWords }) => [id, `Region ${id} (${startWords} … ${endWords})`]);
+}
+
+function isUpstream({ cluster }: Pick<ProcessRow, 'cluster'>): boolean {
+  return cluster === 'upstream';
+}

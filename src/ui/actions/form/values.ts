@@ -1,0 +1,75 @@
+import { fail, ok, type Result } from '../../../base/result.ts';
+import { parseSignedDuration, US_PER_S } from '../../../model/time.ts';
+import { tsOfWire } from '../../../model/wire-time.ts';
+import { LIMITS } from '../../../scenario/document/limits.ts';
+import { type Field, SCALES, type Value, wordsOfForm } from './fields.ts';
+
+/** One field's value as text in people's units, and back. */
+
+const NUMBER = /^[-+]?(\d+\.?\d*|\.\d+)$/;
+const WHOLE: ReadonlySet<Field['type']> = new Set(['number', 'region', 'store']);
+const KEYS: ReadonlySet<Field['type']> = new Set(['key', 'boundary', 'typedKey']);
+const EXAMPLES: Partial<Record<Field['type'], string>> = {
+  name: 'my-name-1',
+  sqlName: 'fee',
+  sqlNames: 'journal',
+  filter: 'bank.*,!bank.audit',
+  pairs: 'a=1,b=2',
+  keys: 'a,b,c',
+  seconds: '10 s',
+  moment: '5 s',
+  storage: 's3://backup/monday',
+};
+
+export function textOfValue({ type, unit }: Field, value: Value): string {
+  return String(typeof value === 'string' || type === 'seconds' ? value : value / SCALES[unit]);
+}
+
+/** The field's unit applies to such a text. */
+export function isBareNumber(text: string): boolean {
+  return NUMBER.test(tidied(text));
+}
+
+/** Checks numbers and their ranges. The shape of a text is checked with the whole action. */
+export function readValue(field: Field, typed: string): Result<Value> {
+  const { type, unit, min, max } = field;
+  if (unit === '' && !WHOLE.has(type)) return ok(type === 'text' || KEYS.has(type) ? typed : typed.trim());
+  const text = tidied(typed);
+  if (field.choices.includes(text) || (field.tso === true && tsOfWire(text) !== null)) return ok(text);
+  const value = numberOf(text, unit);
+  if (value === null || !Number.isInteger(value) || (max > min && (value < min || value > max)))
+    return fail(expectationOf(field));
+  // Adding zero turns -0 into 0.
+  return ok(type === 'seconds' ? value / US_PER_S : value + 0);
+}
+
+function numberOf(text: string, unit: Field['unit']): number | null {
+  const bare = unit === '%' ? text.replace(/ ?%$/, '') : text;
+  if (NUMBER.test(bare)) return unit === '' ? Number(bare) : Math.round(Number(bare) * SCALES[unit]);
+  return unit === 'ms' || unit === 's' ? parseSignedDuration(text.replace(/^\+/, '')) : null;
+}
+
+/** A Chinese keyboard gives full-width digits, and units of its own. */
+function tidied(text: string): string {
+  return text
+    .normalize('NFKC')
+    .trim()
+    .toLowerCase()
+    .replace('−', '-')
+    .replace('毫秒', 'ms')
+    .replace('秒', 's');
+}
+
+/** What to enter, as a sentence. */
+export function expectationOf({ type, unit, min, max }: Field): string {
+  const { expected } = wordsOfForm();
+  const example = EXAMPLES[type];
+  if (example !== undefined) return expected.like(example);
+  if (KEYS.has(type)) return expected.key(type === 'typedKey' ? LIMITS.typedKeyChars : LIMITS.nameChars);
+  if (unit === '') return type === 'number' ? expected.whole(min, max) : expected.text(LIMITS.textChars);
+  const bound = (value: number) => {
+    const shown = unit === 'ms' && Math.abs(value) >= US_PER_S ? 's' : unit;
+    return `${value / SCALES[shown]} ${shown}`;
+  };
+  return expected.range(bound(min), bound(max));
+}

@@ -1,0 +1,51 @@
+import { useState } from 'react';
+import type { Action } from '../../model/command.ts';
+import type { SimTime } from '../../model/time.ts';
+import { ChoiceList } from '../actions/choice-list.tsx';
+import { choiceOf, declaredChoices } from '../actions/choices.ts';
+import { ActionForm } from '../actions/form/action-form.tsx';
+import { readTyped } from '../actions/form/entries.ts';
+import { wordsOfForm } from '../actions/form/fields.ts';
+import { refusalsOf } from '../actions/judge.ts';
+import { isReady, type Offer, type Question } from '../offers/offer.ts';
+import { balanceOffers } from '../offers/store-offers.ts';
+import { tableOffers } from '../offers/table-offers.ts';
+import { usePage } from '../state/context.ts';
+import { useBuilder } from './context.ts';
+
+/** Searches all actions and faults, and adds one at `at`, where the run must stand. */
+export function MoreActions({ at, onClose }: { at: SimTime; onClose: () => void }) {
+  const page = usePage();
+  const { session } = useBuilder();
+  const [question, setQuestion] = useState<Question | null>(null);
+  const add = (action: Action) => session.edit({ do: 'addCommand', command: { at, ...action } });
+  const submit = async (action: Action) => {
+    const [refusal = null] = await refusalsOf(page, [action]);
+    if (refusal === null) add(action);
+    return refusal;
+  };
+  if (question !== null) return <ActionForm question={question} onSubmit={submit} onClose={onClose} />;
+
+  const take = (offer: Offer) => {
+    if (!isReady(offer)) return setQuestion(offer);
+    for (const action of [offer.action, ...(offer.also ?? [])]) add(action);
+    onClose();
+  };
+  const { frame } = page.store.getState();
+  // These would take several forms, or names to be made up.
+  const shortcuts = frame === null ? [] : [...balanceOffers(frame), ...tableOffers(frame)];
+  return (
+    <ChoiceList
+      choices={[
+        ...shortcuts.map((offer) => choiceOf(offer, take)),
+        ...declaredChoices(take, (action) => setQuestion({ action })),
+      ]}
+      placeholder={wordsOfForm().search}
+      onTyped={(text) => {
+        const action = readTyped(text);
+        if (action.ok) setQuestion({ action: action.value });
+      }}
+      onClose={onClose}
+    />
+  );
+}

@@ -1,0 +1,42 @@
+import type { Frame } from '../../model/frame.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { say } from '../strings/index.ts';
+import type { WayOut } from './ways-out.ts';
+
+interface SlowStoreNote {
+  readonly words: string;
+  readonly ways: readonly WayOut[];
+  /** The fault that is too mild for PD. */
+  readonly fault?: string;
+}
+
+/** What PD does about a store whose disk the visitor has slowed, or why it does nothing. `mine` are the visitor's commands. */
+export function slowStoreNote(
+  frame: Frame,
+  { config }: ScenarioDoc,
+  mine: readonly ScenarioCommand[],
+): SlowStoreNote | null {
+  const slowed = frame.faults.flatMap(({ id, says }) => {
+    if (says[0] !== 'fault.disk-slow') return [];
+    const store = frame.stores.find(({ process }) => process === says[1]);
+    return store?.cluster === 'upstream' && store.health === 'up' ? { id, store, addUs: says[2] } : [];
+  });
+  const newest = slowed.findLast(({ id }) => mine.some((each) => each.do === 'fault' && each.id === id));
+  const pd = frame.pd.find(({ cluster, leader }) => cluster === 'upstream' && leader);
+  if (newest === undefined || pd?.schedulers === undefined) return null;
+  const { store } = newest;
+  const words = say.slowStore;
+  const addUs = slowed.reduce((sum, each) => sum + (each.store === store ? each.addUs : 0), 0);
+  if (addUs < config.store.slowWriteUs && store.slowScore <= 1)
+    return { words: words.tooMild(config.store.slowWriteUs), ways: [], fault: newest.id };
+  const name = 'evict-slow-store';
+  if (!pd.schedulers.includes(name))
+    return {
+      words: words.isOff,
+      ways: [{ action: { do: 'pdScheduler', name, state: 'on' }, words: words.switchOn }],
+    };
+  if (frame.stores.some((other) => other !== store && other.slowScore === 100))
+    return { words: words.several, ways: [] };
+  const isEvicted = store.slowScore === 100 && frame.regions.every(({ leader }) => leader !== store.id);
+  return { words: words[isEvicted ? 'evicted' : 'waits'](store.id), ways: [] };
+}

@@ -1,0 +1,39 @@
+import type { Frame } from '../../model/frame.ts';
+import { isReady, type Offer } from './offer.ts';
+
+/** What the offer asks for is already so, such as a restart of a running store. */
+export function isRedundant(offer: Offer, frame: Frame): boolean {
+  if (!isReady(offer)) return false;
+  const { action } = offer;
+  const healthOf = (process: string) => frame.processes.find(({ id }) => id === process)?.health;
+  const stateOf = (changefeed: string) => frame.changefeeds.find(({ id }) => id === changefeed)?.state;
+  const inZone = (zone: string) => frame.processes.filter(({ az }) => az === zone);
+  switch (action.do) {
+    case 'kill':
+      return healthOf(action.process) === 'down';
+    case 'restart':
+      return healthOf(action.process) === 'up';
+    case 'pause':
+      return healthOf(action.process) !== 'up';
+    case 'resume':
+      return healthOf(action.process) !== 'paused';
+    case 'killAz':
+      return inZone(action.az).every(({ health, kind }) => health === 'down' || kind === 'client');
+    case 'restartAz':
+      return inZone(action.az).every(({ health }) => health !== 'down');
+    case 'transferLeader':
+      return frame.regions.some(({ id, leader }) => id === action.region && leader === action.store);
+    case 'pauseChangefeed':
+      return stateOf(action.changefeed) === 'stopped';
+    case 'resumeChangefeed':
+      return stateOf(action.changefeed) === 'normal';
+    case 'fault':
+      return frame.faults.some(({ id }) => id === action.id);
+    case 'moveSpan':
+    case 'setReads':
+      // Before the engine has judged them, these have no other reason.
+      return offer.impossible !== '';
+    default:
+      return false;
+  }
+}

@@ -1,0 +1,268 @@
+import type { FormWords } from '../form-words.ts';
+
+const region = 'Region';
+const store = 'Store';
+const process = 'Process';
+const az = 'Zone';
+const key = 'Key';
+const keys = 'Keys';
+const value = 'Value';
+const changefeed = 'Changefeed';
+const message = 'Message';
+const storage = 'Folder';
+const view = 'View';
+const reader = 'Reader';
+const txn = 'Transaction';
+const io = 'Affected writes';
+const ttl = ['Time to live', 'forever'] as const;
+const asked = ['Ask', 'the leader'] as const;
+const startKey = ['From key', 'the start'] as const;
+const endKey = ['Up to key', 'the end'] as const;
+const ratelimit = ['Rate limit (MiB per second)', 'unlimited'] as const;
+const checksum = ['Verify checksums', 'no'] as const;
+const stream = ['Streaming cluster', 'all'] as const;
+const link = { from: 'From', to: 'To', ways: 'Direction' };
+
+export const formEn: FormWords = {
+  kinds: {
+    splitRegion: ['Split a Region', { region, key: ['At key', 'its middle'] }],
+    mergeRegion: ['Merge Regions', { region, target: ['Into', 'the next Region'] }],
+    transferLeader: ['Move leader', { region, store: 'To' }],
+    addPeer: ['Add a replica', { region, store }],
+    removePeer: ['Remove a replica', { region, store }],
+    movePeer: ['Move a replica', { region, from: 'From', to: 'To' }],
+    removeOperator: ['Cancel PD’s operator', { region }],
+    labelStore: ['Change a store’s zone label', { store, zone: 'Zone' }],
+    pdScheduler: ['Switch a PD scheduler', { name: 'Scheduler', state: 'State' }],
+    pdConfig: ['Change a PD setting', { name: 'Setting', value }],
+    deleteStore: ['Take a store out of service', { store }, 'scale in'],
+    cancelDeleteStore: ['Keep a store in service', { store }],
+    addStore: [
+      'Add a store',
+      {
+        az,
+        addressOf: ['On the machine of', 'a new machine'],
+        labels: ['Labels', 'none, or host=h7'],
+        capacityGib: ['Disk size (GiB)', 'unlimited'],
+      },
+      'scale out',
+    ],
+    evictLeader: ['Evict leaders', { store, state: ['Eviction', 'on'] }],
+    rollingRestart: ['Restart every store', { downUs: ['Downtime of each', 'three Raft ticks'] }, 'upgrade'],
+    removeFailedStores: ['Give up failed stores', { stores: 'Store numbers' }, 'unsafe recovery'],
+    loseDisk: ['Lose a disk', { store }],
+    kill: ['Kill a process', { process }, 'crash'],
+    restart: ['Restart a process', { process }],
+    pause: ['Freeze a process', { process }, 'hang'],
+    resume: ['Resume a process', { process }],
+    killAz: ['Power off a zone', { az }, 'outage'],
+    restartAz: ['Power on a zone', { az }],
+    put: ['Write a key', { key, value, bytes: ['Pad to (bytes)', 'no padding'], ttl, store: asked }],
+    delete: ['Delete a key', { key, store: asked }],
+    get: ['Read a key', { key, store: asked }],
+    cas: ['Compare and swap', { key, expected: ['Expected value', 'no value'], value, store: asked }],
+    batchPut: ['Write several keys', { pairs: 'Keys and values', ttl }],
+    batchGet: ['Read several keys', { keys }],
+    batchDelete: ['Delete several keys', { keys }],
+    scan: [
+      'Scan a key range',
+      {
+        from: startKey,
+        to: endKey,
+        limit: ['Limit', '100'],
+        reverse: ['Backwards', 'no'],
+        keyOnly: ['Keys only', 'no'],
+      },
+    ],
+    createChangefeed: [
+      'Create a changefeed',
+      {
+        changefeed: 'Name',
+        startKey,
+        endKey,
+        startTs: ['Start at', 'now'],
+        sink: ['Sink URI', 'the downstream cluster'],
+        targetTs: ['End at', 'never'],
+        filter: ['Table filter', 'all tables'],
+      },
+      'new add replicate',
+    ],
+    pauseChangefeed: ['Pause a changefeed', { changefeed }],
+    resumeChangefeed: [
+      'Resume a changefeed',
+      { changefeed, overwriteCheckpointTs: ['Resume from', 'its checkpoint'] },
+    ],
+    removeChangefeed: ['Remove a changefeed', { changefeed }],
+    updateChangefeed: [
+      'Update a changefeed',
+      {
+        changefeed,
+        sink: ['Sink URI', 'unchanged'],
+        targetTs: ['End at', 'unchanged'],
+        filter: ['Table filter', 'unchanged'],
+      },
+    ],
+    splitSpans: ['Split spans', { changefeed, by: ['Balance by', 'Regions'], key: ['At key', 'automatic'] }],
+    moveSpan: ['Move span', { changefeed, key: 'A key of the span', to: 'To' }, 'table'],
+    drainCapture: ['Drain a capture', { process: 'Capture' }],
+    addCapture: ['Add capture', { az }],
+    resignOwner: ['Make the owner resign', {}],
+    resignPd: ['Make the leader of PD resign', {}],
+    fault: ['Begin a fault', {}],
+    heal: ['Heal a fault', { id: 'Fault' }, 'reconnect, speed up, repair'],
+    reroll: ['Try another future', { salt: 'Number of the future' }, 'random seed'],
+    expectRecovery: ['Require recovery', {}],
+    dropMessage: ['Drop a message', { message }],
+    delayMessage: ['Delay a message', { message, byUs: 'Delay' }],
+    duplicateMessage: ['Deliver a message twice', { message, byUs: ['Delay of the copy', '0'] }],
+    disaster: ['Lose upstream', {}, 'destroy'],
+    recover: [
+      'Recover the downstream',
+      {
+        way: 'Method',
+        mode: ['Rollback order', 'each key once'],
+        tso: ['Flashback TSO', 'the newest syncpoint'],
+        storage: ['Redo log folder', 'the changefeed’s'],
+        sink: ['Redo sink URI', 'the changefeed’s'],
+      },
+      'roll back, roll forward, flashback',
+    ],
+    redoMeta: ['Read how far a redo log reaches', { storage }],
+    switchover: ['Switch over to the downstream', {}],
+    backup: [
+      'Make a backup',
+      {
+        storage,
+        startKey,
+        endKey,
+        ratelimit,
+        checksum,
+        safeInterval: ['Safe interval', '60'],
+        gcttl: ['GC TTL', '300'],
+      },
+    ],
+    restore: ['Restore a backup', { storage, startKey, endKey, ratelimit, checksum }],
+    sql: ['Send SQL', { text: 'Statement', stream }, 'query'],
+    slowView: ['Slow view', { view, rowUs: 'Time per row', stream }, 'restore speed'],
+    failActor: ['Fail view', { view, stream }],
+    failUpload: ['Fail the next upload', { process: 'Node' }],
+    unregisterNode: ['Unregister a node', { process: 'Node' }],
+    failCommit: ['Fail the next streaming commit', { stream }],
+    ddl: [
+      'Change the schema',
+      {
+        op: 'Change',
+        table: 'Table',
+        column: ['Column', 'none'],
+        default: ['Default value', 'NULL'],
+        to: ['New name', 'none'],
+      },
+      'table column index',
+    ],
+    setReads: [
+      'Change how a reader reads',
+      {
+        reader,
+        replicaRead: ['Replicas', 'unchanged'],
+        stalenessUs: ['Staleness', 'unchanged'],
+        bounded: ['Bounded staleness', 'unchanged'],
+      },
+      'stale follower',
+    ],
+    read: ['Read a record', { reader, key, store: ['Ask', 'by the read policy'] }],
+    continueRun: ['Keep the run going', {}],
+    hotRegion: [
+      'Make a Region hot',
+      { region, perSecond: 'Writes per second', forUs: 'Duration' },
+      'hotspot load traffic',
+    ],
+    txnBegin: [
+      'Begin a transaction',
+      { txn: 'Name', mode: ['Mode', 'pessimistic'], process: ['Client', 'client-1'] },
+    ],
+    txnUpdate: [
+      'Update accounts',
+      {
+        txn,
+        account: 'Account',
+        rows: ['Rows', '1'],
+        rowBytes: ['Row size (bytes)', 'no padding'],
+        to: ['Pay to account', 'no transfer'],
+        amount: ['Amount', 'no transfer'],
+      },
+    ],
+    txnCommit: ['Commit a transaction', { txn }],
+    txnRollback: ['Roll back a transaction', { txn }],
+    'partition-az': ['Cut off a zone', { az }, 'network isolate'],
+    'cut-link': ['Cut a link', { ...link }],
+    'slow-link': ['Slow down a link', { ...link, addUs: 'Extra latency' }, 'network delay latency'],
+    'lossy-link': ['Lose messages on a link', { ...link, lossPpm: 'Messages lost' }, 'network packet loss'],
+    'slow-disk': ['Slow down a disk', { process, addUs: 'Extra time per write', io }, 'delay latency'],
+    'stall-disk': ['Stall a disk', { process, io }],
+    'clock-skew': [
+      'Skew a clock',
+      { process: 'Clock of', offsetUs: 'Ahead by (negative: behind)', driftPpm: 'Drift (ppm)' },
+      'drift time HLC',
+    ],
+    'stall-lane': ['Stall a store’s worker', { process: store, lane: 'Worker', region }],
+    'lying-disk': ['Make a disk lie about fsync', { process: store }],
+    'target-error': [
+      'Make a target return errors',
+      {
+        process: 'Target',
+        error: 'Error',
+        on: 'Affected writes',
+        percent: 'Share of writes (%)',
+        aboveBytes: 'Only above (bytes)',
+      },
+      'sink',
+    ],
+  },
+  choices: {
+    on: 'on',
+    off: 'off',
+    yes: 'yes',
+    no: 'no',
+    both: 'both ways',
+    one: 'one way',
+    log: 'the log only',
+    all: 'all',
+    rows: 'rows',
+    'schema-changes': 'schema changes',
+    metadata: 'metadata',
+    regions: 'Regions',
+    'written-keys': 'written keys',
+    undo: 'roll back',
+    redo: 'roll forward',
+    flashback: 'flashback',
+    collapse: 'each key once',
+    reverse: 'newest transaction first',
+    optimistic: 'optimistic',
+    pessimistic: 'pessimistic',
+    addColumn: 'add a column',
+    dropColumn: 'drop a column',
+    addIndex: 'add an index',
+    createTable: 'create a table',
+    dropTable: 'drop a table',
+    truncateTable: 'truncate a table',
+    renameTable: 'rename a table',
+  },
+  notes: {
+    'clock-skew': 'Timestamps take their physical part from PD’s clock, also under HLC.',
+    hotRegion: 'A client writes to a few keys at the start of the Region, on top of its load.',
+  },
+  submit: 'Apply',
+  asText: 'As a command',
+  healNow: 'Heal now',
+  search: 'Search actions and faults',
+  byDefault: (value) => `default: ${value}`,
+  noChoice: 'None at this moment',
+  expected: {
+    range: (min, max) => `Enter a value from ${min} to ${max}.`,
+    whole: (min, max) => `Enter a whole number from ${min} to ${max}.`,
+    key: (most) => `Enter a key of 1 to ${most} ASCII characters.`,
+    text: (most) => `Enter 1 to ${most} characters.`,
+    like: (example) => `Enter a value such as ${example}.`,
+    choice: 'There is nothing to choose at this moment of the run.',
+  },
+};

@@ -1,0 +1,154 @@
+import { afterEach, describe, expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { engineAt, storyOf } from '../../src/engine/testing.ts';
+import { FAULTS } from '../../src/faults/index.ts';
+import type { Action } from '../../src/model/command.ts';
+import { ACTIONS, type Draft } from '../../src/scenario/actions/index.ts';
+import { libraryList } from '../../src/scenario/library/index.ts';
+import { type Choice, choiceOf, declaredChoices, valueOf } from '../../src/ui/actions/choices.ts';
+import { actionOf, type Entries, entriesOf, readTyped } from '../../src/ui/actions/form/entries.ts';
+import { DECLARED, fieldsOf, kindOf, wordsOfKind } from '../../src/ui/actions/form/fields.ts';
+import { rank } from '../../src/ui/actions/palette-rank.ts';
+import { formerWords } from '../../src/ui/offers/former-words.ts';
+import { allOffers } from '../../src/ui/offers/offers.ts';
+import { isRedundant } from '../../src/ui/offers/redundant.ts';
+import { say, speak } from '../../src/ui/strings/index.ts';
+import { judgedBy } from '../offers.ts';
+
+const engine = engineAt(storyOf('a-store-dies'), 5_000_000);
+engine.act({ do: 'fault', id: 'cut', fault: 'partition-az', with: { az: 'az-3' } });
+engine.act({ do: 'fault', id: 'slow', fault: 'slow-disk', with: { process: 'store-3' } });
+const frame = engine.frame();
+
+const ignore = () => undefined;
+const declared = () => declaredChoices(ignore, ignore);
+const found = (words: string, choices: readonly Choice[] = declared()) =>
+  choices.filter((choice) => rank(valueOf(choice), words) > 0).map(({ hint }) => hint);
+const filled = (draft: Draft, typed: Entries = {}) =>
+  actionOf(draft, { ...entriesOf(draft, frame), ...typed }, frame);
+const fault = (kind: string): Draft => ({ do: 'fault', id: 'f', fault: kind });
+
+afterEach(() => speak('en'));
+
+describe.each(['en', 'zh'] as const)('in %s', (language) => {
+  test('the palette has every action and fault, each with its own title and a label for each parameter', async () => {
+    await speak(language);
+    for (const { id } of [...ACTIONS.filter((each) => each.id !== 'fault'), ...FAULTS])
+      expect(found(id)).toContain(id);
+    const titles = [...DECLARED, fault('unknown')].map((draft) => wordsOfKind(draft)[0]);
+    expect(new Set(titles).size).toBe(titles.length);
+    for (const draft of DECLARED) {
+      const [title, labels] = wordsOfKind(draft);
+      const fields = fieldsOf(draft);
+      expect(/\p{Script=Han}/u.test(title), title).toBe(language === 'zh');
+      expect(Object.keys(labels), title).toEqual(fields.map(({ name }) => name));
+      expect(
+        fields.filter(({ optional, ifEmpty }) => optional === (ifEmpty === '')),
+        title,
+      ).toEqual([]);
+    }
+  });
+
+  test('the palette uses the label of every button beside a clicked thing', async () => {
+    await speak(language);
+    const rows = [...allOffers(frame), ...declared()].map(({ words }) => words).join();
+    for (const label of Object.values(say.offers.likely)) expect(rows).toContain(label);
+  });
+});
+
+test.each([
+  ['skew', 'clock-skew'],
+  ['backup', 'backup'],
+  ['create changefeed', 'createChangefeed'],
+  ['hotspot', 'hotRegion'],
+  ['packet loss', 'lossy-link'],
+])('"%s" finds %s', (words, id) => {
+  expect(found(words)).toContain(id);
+});
+
+test.each([
+  [
+    'en',
+    [
+      'Transfer leader of Region 1 to store 2',
+      'Pause capture-b',
+      'Bring zone 3 up again',
+      'Slow the disk of store 1',
+      'Take zone 3 down (1 process)',
+    ],
+  ],
+  [
+    'zh',
+    [
+      '把 Region 1 的 leader 迁移到 store 2',
+      '暂停 capture-b',
+      '重新启动 可用区 3',
+      '增加链路 可用区 1 – 可用区 2 的延迟',
+    ],
+  ],
+] as const)('the words of release 0.5 still find their offers in %s', async (language, all) => {
+  await speak(language);
+  const offers = allOffers(frame);
+  for (const words of all) {
+    expect(offers.map(formerWords)).toContain(words);
+    expect(
+      found(
+        words,
+        offers.map((offer) => choiceOf(offer, ignore)),
+      ),
+    ).not.toEqual([]);
+  }
+});
+
+test('menus omit only what the engine refuses', () => {
+  const omitted = judgedBy(
+    engine,
+    allOffers(frame).filter((offer) => isRedundant(offer, frame)),
+  );
+  expect(omitted.map(({ words }) => words)).toEqual(
+    expect.arrayContaining(['Restart store 1', 'Kill store 3']),
+  );
+  expect(omitted.filter(({ impossible }) => impossible === '')).toEqual([]);
+});
+
+test('a form that is saved untouched leaves every command of the library as it is', () => {
+  // A fault's durations may be written as text, and come back as numbers.
+  const meaning = (action: Action) =>
+    action.do === 'fault'
+      ? [action.id, FAULTS.find(({ id }) => id === action.fault)?.check(action.with)]
+      : action;
+  for (const { id } of libraryList())
+    for (const { at: _at, ...action } of storyOf(id).commands) {
+      const saved = filled(action);
+      expect(saved.ok ? meaning(saved.value) : saved.error, id).toEqual(meaning(action));
+    }
+});
+
+test('a new form is valid as it opens, unless the run has nothing to choose', () => {
+  for (const draft of DECLARED) {
+    const action = filled(draft.do === 'fault' ? fault(kindOf(draft)) : draft);
+    for (const problem of Object.values(action.ok ? {} : action.error))
+      expect(problem, kindOf(draft)).toContain('nothing to choose');
+  }
+});
+
+test.each(['200', '200ms', ' 0.2 s', '２００毫秒'])('"%s" is 200 ms', (addUs) => {
+  expect(filled(fault('slow-link'), { addUs })).toMatchObject({ value: { with: { addUs: 200_000 } } });
+});
+
+test.each(['', 'soon', '-5', '0', '2 h', '1e3'])('"%s" is refused beside the delay', (addUs) => {
+  expect(filled(fault('slow-link'), { addUs })).toEqual({
+    ok: false,
+    error: { addUs: 'Enter a value from 0.001 ms to 3600 s.' },
+  });
+});
+
+test('defaults are shown in milliseconds and per cent', () => {
+  expect(entriesOf(fault('slow-link'), frame)).toMatchObject({ addUs: '20' });
+  expect(entriesOf(fault('lossy-link'), frame)).toMatchObject({ lossPpm: '1' });
+});
+
+test('a typed fault must have its own parameters', () => {
+  const read = readTyped('fault id=f fault=slow-link from=store-1 to=store-2 delay=200ms');
+  expect(must(read.ok ? null : read.error, 'the refusal')).toContain('no parameter "delay"');
+});
