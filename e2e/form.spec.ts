@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { axeOn } from './axe.ts';
 import { expect, frameOf, freshTest, open, openAt, pause, seek, test, upstream } from './helpers.ts';
 
 const form = (page: Page) => page.locator('.action-form');
@@ -32,7 +33,7 @@ async function moreBeside(page: Page, thing: Locator, name: RegExp): Promise<voi
 
 async function search(page: Page, words: string): Promise<void> {
   await page.locator('[data-more]').click();
-  await item(page, /All actions|全部操作|所有操作/).click();
+  await item(page, /All actions|全部操作/).click();
   await page.locator('[cmdk-input]').fill(words);
 }
 
@@ -143,6 +144,7 @@ test('Edit refuses what the run would refuse, and an unknown parameter', async (
     .fill('fault id=f fault=slow-link from=store-1 to=store-2 delay=200ms');
   await page.keyboard.press('Enter');
   await expect(form(page).getByRole('alert')).toContainText('no parameter "delay"');
+  expect((await axeOn(page).include('[role=dialog]').analyze()).violations).toEqual([]);
   await page.keyboard.press('Escape');
   expect(await commands(page)).toBe(before);
   expect((await frameOf(page)).at).toBe(8_000_000);

@@ -185,6 +185,7 @@ export async function choose(page: Page, target: Locator, words: string): Promis
 
 /** What was done must be told in the log, and flagged on the run strip. The log keeps TiKV's word for moving a leader. */
 export async function expectTold(page: Page, words: string): Promise<void> {
+  const flagged = words.replace(/^transfer/, 'move');
   const log = await openTool(page, 'Log');
   // A selection narrows the log.
   const everything = log.getByRole('button', { name: 'Everything', exact: true });
@@ -192,9 +193,7 @@ export async function expectTold(page: Page, words: string): Promise<void> {
   await page.getByRole('searchbox', { name: 'Filter by words' }).fill(words);
   await expect(page.getByRole('log').getByRole('button').filter({ hasText: words }).first()).toBeVisible();
   await expect(
-    page
-      .getByRole('button', { name: new RegExp(`^${escape(words.replace(/^transfer/, 'move'))}, at `) })
-      .first(),
+    page.getByRole('button', { name: new RegExp(`^${escape(flagged)}, at `) }).first(),
   ).toBeAttached();
 }
 

@@ -164,7 +164,8 @@ export class Controls {
   async menu(step: string, ref: EntityRef): Promise<readonly Offer[]> {
     await this.click(step, await this.thing(step, ref), 'right');
     const items = this.page.getByRole('menuitem').or(this.page.locator('[data-omitted]'));
-    await items
+    await this.page
+      .getByRole('menuitem')
       .first()
       .waitFor({ timeout: this.timeoutMs })
       .catch(() => Promise.reject(new DemoError(`${step}: ${ref} has no menu in this view`)));

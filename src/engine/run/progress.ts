@@ -6,9 +6,8 @@ import type { Ts } from '../../model/ts.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
 import { isEndless, readersOf } from '../../scenario/workloads/traits.ts';
-import { keyOf } from '../../systems/client/index.ts';
+import { isBurst, keyOf } from '../../systems/client/index.ts';
 import { CLIENT, dealWorkloads } from '../servers/clients.ts';
-import { isBurst } from '../../systems/client/index.ts';
 
 /** Enough for a small run to be read back whole, and little to carry in a large one. */
 const KEYS_WRITTEN_MAX = 128;

@@ -16,39 +16,41 @@ export function OfferItems({ offers: given }: { offers: readonly Offer[] }) {
   const judged = useJudged(offers);
   const [{ frame }] = useState(() => page.store.getState());
   const omitted = offers.map((offer) => frame !== null && isRedundant(offer, frame));
-  const rows = (judged ?? offers).filter((_, i) => omitted[i] === false);
-  const dataOf = (offer: Offer) => ({
-    'data-action': isReady(offer) ? JSON.stringify(offer.action) : undefined,
-    'data-formerly': named(formerWords(offer)),
+  return (judged ?? offers).map((offer, i) => {
+    const key = JSON.stringify(offer.action) + offer.words;
+    const data = {
+      'data-action': isReady(offer) ? JSON.stringify(offer.action) : undefined,
+      'data-formerly': named(formerWords(offer)),
+    };
+    const reason = offer.impossible !== '' && (
+      <span className="truncate text-2xs leading-[14px]">{named(offer.impossible)}</span>
+    );
+    // The demo driver takes the first row that has its words. It must find this one in its place, and learn why it is refused.
+    if (omitted[i] === true)
+      return (
+        reason && (
+          <div key={key} hidden data-omitted="" {...data}>
+            {named(offer.words)}
+            {reason}
+          </div>
+        )
+      );
+    const above = offers.findLast((_, place) => place < i && omitted[place] === false) ?? offer;
+    return (
+      <Fragment key={key}>
+        {above.group !== offer.group && <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />}
+        <MenuItem
+          className="menu-item offer-item"
+          {...data}
+          aria-busy={judged === null}
+          disabled={offer.impossible !== ''}
+          title={named(offer.impossible)}
+          onSelect={() => takeOffer(page, offer)}
+        >
+          {named(offer.words)}
+          {reason}
+        </MenuItem>
+      </Fragment>
+    );
   });
-  // The demo driver reads these, to tell a program why it cannot choose one.
-  const reasons = (judged ?? [])
-    .filter(({ impossible }, i) => omitted[i] === true && impossible !== '')
-    .map((offer) => (
-      <div key={offer.words} hidden data-omitted="" {...dataOf(offer)}>
-        {named(offer.words)}
-        <span>{named(offer.impossible)}</span>
-      </div>
-    ));
-  const items = rows.map((offer, i) => (
-    <Fragment key={JSON.stringify(offer.action) + offer.words}>
-      {i > 0 && rows[i - 1]?.group !== offer.group && (
-        <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
-      )}
-      <MenuItem
-        className="menu-item offer-item"
-        {...dataOf(offer)}
-        aria-busy={judged === null}
-        disabled={offer.impossible !== ''}
-        title={named(offer.impossible)}
-        onSelect={() => takeOffer(page, offer)}
-      >
-        {named(offer.words)}
-        {offer.impossible !== '' && (
-          <span className="truncate text-2xs leading-[14px]">{named(offer.impossible)}</span>
-        )}
-      </MenuItem>
-    </Fragment>
-  ));
-  return [...items, ...reasons];
 }

@@ -5,6 +5,7 @@ import { libraryList } from '../../scenario/library/index.ts';
 import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
 import { allOffers, offersFor } from '../offers/offers.ts';
 import type { Offer } from '../offers/offer.ts';
+import { isRedundant } from '../offers/redundant.ts';
 import { refTo } from '../base/refs.ts';
 import { TOOL_KEYS } from '../base/tool-keys.ts';
 import { resizeDock } from '../state/dock-height.ts';
@@ -52,10 +53,11 @@ function makeEntries(page: Page, close: () => void): readonly Choice[] {
       run();
     },
   });
+  const matters = (offer: Offer) => frame !== null && !isRedundant(offer, frame);
   const own = frame === null || selection === null ? [] : offersFor(frame, selection);
   const others = frame === null ? [] : allOffers(frame).filter((offer) => !own.includes(offer));
   return [
-    ...own.map((offer): Choice => ({ ...choiceOf(offer, take), group: 'selection' })),
+    ...own.filter(matters).map((offer): Choice => ({ ...choiceOf(offer, take), group: 'selection' })),
     ...allVerbsIn(store.getState()).map((verb) => ({
       ...plain(
         'verbs',
@@ -74,7 +76,7 @@ function makeEntries(page: Page, close: () => void): readonly Choice[] {
     plain('messages', say.palette.previousMessage, '[', () => void selectMessage(controller, -1)),
     plain('time', say.timeline.stepBack, ',', () => void controller.stepBack()),
     plain('time', say.timeline.toNewest, 'End', () => void controller.seek(store.getState().newest)),
-    ...others.map((offer) => choiceOf(offer, take)),
+    ...others.filter(matters).map((offer) => choiceOf(offer, take)),
     ...(frame === null ? [] : declaredChoices(take, ask)),
     ...TOOLS.map((id) =>
       plain('go', say.palette.show(say.dock.tools[id]), TOOL_KEYS[id] ?? '', () => showTool(controller, id)),

@@ -44,7 +44,11 @@ export function faultOffers(frame: Frame): readonly Offer[] {
     offers.push(
       start(`cut-${a.id}-${b.id}`, 'cut-link', ends, say.offers.cutLink(words), about),
       start(`slow-${a.id}-${b.id}`, 'slow-link', ends, say.offers.slowLink(words), about),
-      asking('slow-link', ends, 'addUs', say.offers.byAmount(say.offers.slowLink(words)), about),
+      asking('slow-link', ends, 'addUs', say.offers.byAmount(say.offers.slowLink(words)), [
+        ...about,
+        refTo.zone(a.id),
+        refTo.zone(b.id),
+      ]),
       start(`lossy-${a.id}-${b.id}`, 'lossy-link', ends, say.offers.lossyLink(words), about),
     );
   }

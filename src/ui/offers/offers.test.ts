@@ -78,7 +78,7 @@ describe('offersFor', () => {
       since: 0,
     };
     const offers = offersFor({ ...frame, faults: [fault] }, 'az:az-2');
-    const cutting = offers.filter((offer) => offer.group === 'faults');
+    const cutting = offers.filter((offer) => offer.group === 'faults' && isReady(offer));
     expect(cutting.map(textOf)).toEqual(['fault id=cut-az-2 fault=partition-az az=az-2', 'heal id=cut-az-2']);
   });
 });

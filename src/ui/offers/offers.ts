@@ -18,6 +18,7 @@ import { txnOffers } from './txn-offers.ts';
 /** Everything that can be done, but to messages. */
 export function allOffers(frame: Frame): readonly Offer[] {
   return [
+    ...loadOffers(frame),
     ...frame.regions.flatMap((region) => regionOffers(frame, region)),
     ...readerOffers(frame),
     ...zoneOffers(frame),
@@ -26,7 +27,6 @@ export function allOffers(frame: Frame): readonly Offer[] {
     ...faultOffers(frame),
     ...tableOffers(frame),
     ...txnOffers(frame),
-    ...loadOffers(frame),
   ];
 }
 

@@ -41,7 +41,7 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
   // Null while the command's text follows the fields.
   const [typed, setTyped] = useState<string | null>(null);
   const [problems, setProblems] = useState<Problems>({});
-  const first = useRef<HTMLElement>(null);
+  const first = useRef<HTMLInputElement & HTMLSelectElement>(null);
   const isBusy = useRef(false);
   usePausedRun();
 
@@ -68,7 +68,9 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
   const submit = async (form: HTMLFormElement) => {
     if (isBusy.current) return;
     isBusy.current = true;
-    const found = await attempt().finally(() => (isBusy.current = false));
+    const found = await attempt().finally(() => {
+      isBusy.current = false;
+    });
     if (found === null) return onClose();
     setProblems(found);
     form.querySelector<HTMLElement>(`[name="${Object.keys(found)[0]}"]`)?.focus();
@@ -93,7 +95,7 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
         {rows.map(({ field, options }) => (
           <FieldRow
             key={`${kindOf(draft)}/${field.name}`}
-            ref={field.name === asks ? (control) => void (first.current = control) : undefined}
+            ref={field.name === asks ? first : undefined}
             {...{ field, options }}
             text={entries[field.name] ?? ''}
             problem={problems[field.name]}

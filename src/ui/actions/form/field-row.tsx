@@ -1,4 +1,4 @@
-import { type RefCallback, useId, useState } from 'react';
+import { type Ref, useId, useState } from 'react';
 import { useRealIds } from '../../widgets/use-ids.ts';
 import { type Field, wordsOfForm } from './fields.ts';
 import type { Option } from './options.ts';
@@ -10,7 +10,7 @@ interface Props {
   readonly options: readonly Option[] | null;
   readonly text: string;
   readonly problem: string | undefined;
-  readonly ref?: RefCallback<HTMLElement> | undefined;
+  readonly ref?: Ref<HTMLInputElement & HTMLSelectElement> | undefined;
   readonly onChange: (text: string) => void;
 }
 

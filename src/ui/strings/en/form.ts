@@ -249,13 +249,13 @@ export const formEn: FormWords = {
   },
   notes: {
     'clock-skew': 'Timestamps take their physical part from PD’s clock, also under HLC.',
-    hotRegion: 'A client writes to a few keys at the start of the Region, on top of its load.',
+    hotRegion: 'A client sends extra writes to a few keys of the Region.',
   },
   submit: 'Apply',
   asText: 'As a command',
   healNow: 'Heal now',
   search: 'Search actions and faults',
-  byDefault: (value) => `default: ${value}`,
+  byDefault: (words) => `default: ${words}`,
   noChoice: 'None at this moment',
   expected: {
     range: (min, max) => `Enter a value from ${min} to ${max}.`,

@@ -242,7 +242,7 @@ export const formZh: FormWords = {
   asText: '命令形式',
   healNow: '立即解除',
   search: '搜索操作和故障',
-  byDefault: (value) => `默认：${value}`,
+  byDefault: (words) => `默认：${words}`,
   noChoice: '此刻没有可选项',
   expected: {
     range: (min, max) => `请输入 ${min} 到 ${max} 之间的值。`,
