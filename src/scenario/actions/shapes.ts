@@ -158,6 +158,12 @@ export function fieldsOf(kind: ActionKind): v.ObjectEntries {
   );
 }
 
+/** The action has such a field, and the value does not fit it. */
+export function isMalformed(kind: ActionKind, field: string, value: unknown): boolean {
+  const schema = fieldsOf(kind)[field];
+  return schema !== undefined && !v.is(schema, value);
+}
+
 export const ACTION_SHAPES: ReadonlyMap<string, v.GenericSchema<unknown, Action>> = new Map(
   ACTION_KINDS.map((kind) => [kind, shapeOf(kind)]),
 );

@@ -1,4 +1,3 @@
-import { is } from 'valibot';
 import { fail, ok, type Result } from '../../../base/result.ts';
 import { findFault } from '../../../faults/index.ts';
 import { DECLARATIONS } from '../../../model/actions/index.ts';
@@ -6,7 +5,7 @@ import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 import type { Draft } from '../../../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../../../scenario/actions/parse-action.ts';
-import { fieldsOf as schemasOf } from '../../../scenario/actions/shapes.ts';
+import { isMalformed } from '../../../scenario/actions/shapes.ts';
 import type { Refused } from '../../../worker/protocol.ts';
 import { tellOnStage } from '../../base/cause-words.ts';
 import { tell } from '../../strings/index.ts';
@@ -64,8 +63,7 @@ function readField(draft: Draft, field: Field, text: string, frame: Frame): Resu
   if (text === '' && optionsOf(kindOf(draft), field, frame) !== null)
     return fail(wordsOfForm().expected.choice);
   const read = readValue(field, text);
-  const schema = schemasOf(draft.do)[field.name];
-  return read.ok && schema !== undefined && !is(schema, read.value) ? fail(expectationOf(field)) : read;
+  return read.ok && isMalformed(draft.do, field.name, read.value) ? fail(expectationOf(field)) : read;
 }
 
 /** Reads a typed action. Unlike a document's, its fault must have the parameters that the catalogue declares. */
