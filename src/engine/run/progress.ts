@@ -6,7 +6,7 @@ import type { Ts } from '../../model/ts.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { ScenarioDoc, WorkloadSpec } from '../../scenario/document/document.ts';
 import { isEndless, readersOf } from '../../scenario/workloads/traits.ts';
-import { keyOf } from '../../systems/client/index.ts';
+import { isBurst, keyOf } from '../../systems/client/index.ts';
 import { CLIENT, dealWorkloads } from '../servers/clients.ts';
 
 /** Enough for a small run to be read back whole, and little to carry in a large one. */
@@ -41,6 +41,7 @@ export class Progress {
   steps = 0;
   private writesOutstanding = 0;
   private jobsOutstanding = 0;
+  private burstsOutstanding = 0;
   /** Keys of the first round of puts without an answer; null when nobody waits for that. */
   private firstRound: Set<string> | null;
 
@@ -79,6 +80,18 @@ export class Progress {
     this.changefeeds = new Set([...this.changefeeds, id]);
   }
 
+  /** A command has added a load that ends by itself. */
+  expectBurst(): void {
+    this.burstsOutstanding++;
+  }
+
+  private onFinished(workload: string, ts: Ts): void {
+    if (isBurst(workload)) {
+      this.burstsOutstanding--;
+      this.onAcked(ts);
+    } else this.finished.set(workload, ts);
+  }
+
   /** The load goes on for ever. */
   makeEndless(): void {
     this.finite = null;
@@ -110,6 +123,7 @@ export class Progress {
       case 'process.crashed':
         if (event.process === CLIENT) {
           this.writesOutstanding = 0;
+          this.burstsOutstanding = 0;
           this.finished = new Map([...this.finished].filter(([id]) => this.readers.includes(id)));
         }
         return false;
@@ -126,7 +140,7 @@ export class Progress {
         this.onAcked((event.ts + 1) as Ts);
         return true;
       case 'workload.finished':
-        this.finished.set(event.workload, event.ts);
+        this.onFinished(event.workload, event.ts);
         return true;
       case 'workload.resumed':
         this.finished.delete(event.workload);
@@ -162,14 +176,18 @@ export class Progress {
 
   /** Above all that the workloads wrote; null while one of them runs. */
   endOfWrites(scenario: ScenarioDoc): Ts | null {
-    return this.finished.size < scenario.workload.length
+    return this.finished.size < scenario.workload.length || this.burstsOutstanding > 0
       ? null
       : [...this.finished.values()].reduce(maxTs, this.newestAcked);
   }
 
   /** No workload runs and no schema change is open. A run needs no workload for this. */
   get haveWritesEnded(): boolean {
-    return this.finite !== null && this.finished.size >= this.finite.length && this.jobsOutstanding === 0;
+    return (
+      this.finite !== null &&
+      this.finished.size >= this.finite.length &&
+      this.jobsOutstanding + this.burstsOutstanding === 0
+    );
   }
 
   /** Every changefeed and streaming cluster has passed the end of the writes. */
@@ -214,6 +232,7 @@ export class Progress {
     copy.keysWritten = this.keysWritten;
     copy.writesOutstanding = this.writesOutstanding;
     copy.newestAcked = this.newestAcked;
+    copy.burstsOutstanding = this.burstsOutstanding;
     copy.jobsOutstanding = this.jobsOutstanding;
     copy.firstRound = this.firstRound === null ? null : new Set(this.firstRound);
 

@@ -17,6 +17,7 @@ import { useRealIds } from '../widgets/use-ids.ts';
 import { useVenue } from '../widgets/use-venue.ts';
 import { CaptionsForm } from './captions-form.tsx';
 import { TryNext } from './try-next.tsx';
+import { withZoneNames } from '../base/zone-name.ts';
 
 /** What is done to the run and what is said about it: its commands, the branches that were left, and its captions. */
 export function ScriptTool() {
@@ -91,7 +92,13 @@ const ROW = 'flex min-h-[28px] items-center gap-2 border-t border-hairline';
 
 function CommandList() {
   const { controller, store } = usePage();
-  const { commands, marks, original } = useUi((state) => ({
+  const {
+    commands,
+    marks,
+    original,
+    azs = [],
+  } = useUi((state) => ({
+    azs: state.scenario?.cluster.azs,
     commands: state.commands,
     marks: state.marks,
     original: state.original,
@@ -112,7 +119,7 @@ function CommandList() {
         // The page adds this command by itself, when a run goes past its end.
         if (isContinuation(command)) return null;
         const flag = flags.find((each) => each.command === index);
-        const words = asLine(withIds(flag?.words ?? stepWords(command, commands)));
+        const words = asLine(withIds(withZoneNames(flag?.words ?? stepWords(command, commands), { azs })));
         return (
           <li key={`${index} ${command.at}`} className={ROW}>
             <button

@@ -11,6 +11,7 @@ import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
 import type { ForkWords } from './en/fork/index.ts';
 import type { WaterfallWords } from './en/waterfall.ts';
+import type { FormWords } from './form-words.ts';
 
 export type { Strings } from './en/index.ts';
 
@@ -38,6 +39,7 @@ export interface Catalogues {
   readonly keywords: Readonly<Record<string, readonly string[]>>;
   readonly fork: ForkWords;
   readonly waterfall: WaterfallWords;
+  readonly form: FormWords;
   story(id: string, text: string): string | undefined;
 }
 
@@ -75,13 +77,12 @@ export function tellStory(id: string | undefined, text: string): string {
   return catalogues?.story(id ?? '', text) ?? text;
 }
 
-/** The words of "Why it broke". The caller brings the English ones, which a first visit does not load. */
-export function forkWords(inEnglish: ForkWords): ForkWords {
-  return catalogues?.fork ?? inEnglish;
-}
-
-export function waterfallWords(inEnglish: WaterfallWords): WaterfallWords {
-  return catalogues?.waterfall ?? inEnglish;
+/** The words of a part that a first visit does not load. So the caller brings the English ones. */
+export function lateWords<Part extends 'fork' | 'form' | 'waterfall'>(
+  part: Part,
+  inEnglish: Catalogues[Part],
+): Catalogues[Part] {
+  return catalogues?.[part] ?? inEnglish;
 }
 
 /** What else a keyword of the stories' search is called in the language of the page. */

@@ -6,7 +6,7 @@ import type { Obstacle, Waterfall, WaterfallRow } from '../../model/waterfall.ts
 import { tellOnStage, withAccountNames } from '../base/cause-words.ts';
 import { waterfall as inEnglish } from '../strings/en/waterfall.ts';
 import { brief } from '../strings/format.ts';
-import { tell, waterfallWords } from '../strings/index.ts';
+import { tell, lateWords } from '../strings/index.ts';
 
 /** An obstacle or an error that cost less than this share of the latency is not the answer. */
 const TELLING_SHARE = 1 / 4;
@@ -14,7 +14,7 @@ const WHOLE_SHARE = 0.95;
 
 type Names = Pick<Frame, 'azs' | 'tables'>;
 
-export const wordsNow = () => waterfallWords(inEnglish);
+export const wordsNow = () => lateWords('waterfall', inEnglish);
 
 export function sentenceOf(write: Waterfall, names: Names): string {
   const { op, key, at, to, ending, retries } = write;

@@ -7,7 +7,7 @@ import { answerFor } from '../../../model/words/violations/cases.ts';
 import { short } from '../../base/short.ts';
 import { forkEn, type ForkWords } from '../../strings/en/fork/index.ts';
 import type { Names } from '../../strings/fork-words.ts';
-import { forkWords, say, tell } from '../../strings/index.ts';
+import { lateWords, say, tell } from '../../strings/index.ts';
 import type { Receipt } from '../../causes/receipt-data.ts';
 import type { Both } from '../run-both.ts';
 
@@ -24,7 +24,7 @@ const isAnswer = (event: CardEvent): boolean =>
 /** It matters which capture sent these: it may have been replaced. */
 const isCopy = (event: CardEvent): boolean => 'sourceTs' in event && event.sourceTs > 0;
 
-export const words = (): ForkWords => forkWords(forkEn);
+export const words = (): ForkWords => lateWords('fork', forkEn);
 
 export const moment = (at: SimTime): string => `${(at / US_PER_S).toFixed(3)} s`;
 

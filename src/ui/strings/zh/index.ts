@@ -8,6 +8,7 @@ import { STORIES_ZH } from './stories/index.ts';
 import { LESSONS_ZH } from './lessons/index.ts';
 import { forkZh } from './fork/index.ts';
 import { waterfallZh } from './waterfall.ts';
+import { formZh } from './form.ts';
 
 export { chineseLines } from './log/index.ts';
 export { engineZh } from './words/index.ts';
@@ -17,6 +18,7 @@ export const cataloguesZh: Catalogues = {
   checks: CHECKS_ZH,
   fork: forkZh,
   waterfall: waterfallZh,
+  form: formZh,
   keywords: KEYWORDS_ZH,
   story(id, text) {
     const scenario = libraryDoc(id);
