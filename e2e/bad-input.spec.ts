@@ -111,6 +111,16 @@ test('an impossible action is refused in one line, and nothing else happens', as
   expect(await page.evaluate(() => window.raftide.link())).toEqual(document);
 });
 
+test('a malformed action stays in the palette', async ({ page }) => {
+  await openAt(page, 'first-light', '5s');
+  await page.keyboard.press('ControlOrMeta+k');
+  const field = page.getByRole('dialog').getByRole('combobox');
+  await field.fill('splitRegion region=four');
+  await field.press('Enter');
+  await expect(page.getByRole('dialog')).toContainText('expected');
+  await expect(field).toHaveValue('splitRegion region=four');
+});
+
 test('an impossible action typed into the palette is told on the page', async ({ page }) => {
   await openAt(page, 'first-light', '5s');
   const before = await momentOf(page);

@@ -101,7 +101,7 @@ test('the builder keeps actions that come while it runs, and cuts none of their 
   const flags = page.locator('.builder-flag button');
   await expect(flags).toHaveCount(2);
   await ran(page);
-  await expect(flags).toHaveText(['kill store-1', 'kill store-2']);
+  await expect(flags).toHaveText(['kill store 1', 'kill store 2']);
   expect(await flags.evaluateAll((all) => all.map((flag) => flag.scrollWidth - flag.clientWidth))).toEqual([
     0, 0,
   ]);

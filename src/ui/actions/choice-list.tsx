@@ -17,7 +17,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** A dialog that searches its choices by words, and takes any action as text. */
+/** A dialog that searches its choices by words, and takes any action as text. A malformed one stays, to be corrected. */
 export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
   const [text, setText] = useState('');
   // A list that changes under the eyes cannot be read.
@@ -52,7 +52,7 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
       />
       <Command.List className="max-h-[52vh] overflow-y-auto p-[6px]">
         {looksTyped ? (
-          <Command.Item value={TYPED} className="menu-item" onSelect={() => onTyped(text.trim())}>
+          <Command.Item value={TYPED} className="menu-item" onSelect={() => typed.ok && onTyped(text.trim())}>
             {say.palette.run(text.trim())}
             <span className="text-2xs text-ink-3">{typed.ok ? '' : typed.error}</span>
           </Command.Item>
