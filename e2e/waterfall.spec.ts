@@ -60,6 +60,16 @@ for (const screen of SCREENS.slice(1)) {
   );
 }
 
+canvasTest('a capture that is killed during an outage is named below the spike', async ({ page }) => {
+  await openAt(page, 'a-store-dies', '4.5s');
+  await act(page, 'kill process=capture-b');
+  await seek(page, '5.5s');
+  const topOf = async (name: string) =>
+    (await paintedTexts(page)).find(({ words }) => words === name)?.top ?? Number.NaN;
+  await expect.poll(async () => (await topOf('Kill capture B')) - (await topOf('10 ms'))).toBeGreaterThan(0);
+  expect(await topOf('Kill store 3')).toBeLessThan(await topOf('10 ms'));
+});
+
 test('Slowest write opens the write behind its figure, until an action takes that write back', async ({
   page,
 }) => {

@@ -1,9 +1,10 @@
-import { latencyOf } from '../../model/journal.ts';
+import { WAITS_US } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import { widthOf } from '../base/pen.ts';
 import type { TimeAxis } from '../chart/chart.ts';
 import type { Text } from '../chart/shapes.ts';
+import { silencesOf } from '../chart/silence.ts';
 import { commandMarks } from '../chart/stage-notes.ts';
 import { xOf } from '../chart/time-scale.ts';
 import { byClick } from '../narration/episode.ts';
@@ -48,10 +49,8 @@ export function commandNotes(context: PaintContext, axis: TimeAxis, taken: reado
   }));
 }
 
-function isWaitingAt(at: SimTime, { state: { journal } }: PaintContext): boolean {
-  return (
-    journal?.writes.some(
-      (write) => (write.until ?? Infinity) > at && latencyOf(write, at) > journal.waitsUs,
-    ) === true
-  );
+/** A command's own gap can begin just before it, with a write that was on its way. */
+function isWaitingAt(at: SimTime, { frame, now, state: { journal } }: PaintContext): boolean {
+  const marginUs = journal?.waitsUs ?? WAITS_US;
+  return silencesOf(frame.outcome.service.gaps, now).some(({ from, to }) => from + marginUs < at && at <= to);
 }
