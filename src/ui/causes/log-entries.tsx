@@ -3,6 +3,7 @@ import { fit, textWidth } from '../base/text-width.ts';
 import { say } from '../strings/index.ts';
 import { isUnapplied, type LogPicture, type LogRow, type Slot } from '../subjects/log.ts';
 import { changeOf, type Entry, type Write } from '../subjects/replicas.ts';
+import { useRealIds } from '../widgets/use-ids.ts';
 import './log.css';
 
 /** An entry needs this width for a short write. */
@@ -45,12 +46,17 @@ interface EntriesProps {
 
 /** One store's entries. The colour is the term, hollow is in memory and filled is on disk. A line stands behind the commit index. */
 export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
+  const withIds = useRealIds();
   const committed = Math.max(...log.rows.map(({ commit }) => commit));
   const slots = indexes.flatMap((index) => row.slots.filter((slot) => slot.index === index));
   const lastCommitted = indexes.findLast((index) => index <= row.commit);
   const slotW = w / Math.max(1, slotsIn(log, indexes));
   return (
-    <ol className="log-entries" aria-label={say.causes.log.of(log.region, row.store)} data-store={row.store}>
+    <ol
+      className="log-entries"
+      aria-label={withIds(say.causes.log.of(log.region, row.store))}
+      data-store={row.store}
+    >
       {slots.map((slot, i) => {
         const state = stateOf(slot, row, committed);
         const width = slotW * slotsOf(log, slot.index);

@@ -40,14 +40,18 @@ describe('the key axis', () => {
   });
 
   test('widens the column of an open log, and keeps the others wide enough to click', () => {
-    const widthsOf = (count: number) => {
+    const widthsOf = (count: number, isPinned = false) => {
       const keys = Array.from({ length: count - 1 }, (_, i) => `k${String(i).padStart(2, '0')}`);
       const history = { firstKeys: keys.map(encodeRawKey), splitKeys: [] };
-      return keyAxisOf(regionsAt(keys), history, BOX, 1, 1).columns.map(({ w }) => Math.round(w));
+      return keyAxisOf(regionsAt(keys), history, BOX, 1, { region: 1, isPinned }).columns.map(({ w }) =>
+        Math.round(w),
+      );
     };
     expect(widthsOf(1)).toEqual([720]);
     expect(widthsOf(3)).toEqual([461, 130, 130]);
     expect(widthsOf(40).slice(0, 2)).toEqual([369, 9]);
+    expect([75, 300].map((count) => widthsOf(count)[0])).toEqual([10, 44]);
+    expect([40, 75, 300].map((count) => widthsOf(count, true)[0])).toEqual([369, 461, 461]);
   });
 
   test('has every Region once and in order, and puts a key into its Region’s column', () => {

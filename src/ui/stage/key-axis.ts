@@ -60,7 +60,7 @@ export function keyAxisOf(
   },
   { x, w }: { readonly x: number; readonly w: number },
   chosen: RegionId,
-  opened: RegionId | null = null,
+  opened: { readonly region: RegionId; readonly isPinned: boolean } | null = null,
 ): KeyAxis {
   const { accountsEnd = 0, tables = [] } = history;
   const first = ['', ...history.firstKeys];
@@ -79,10 +79,15 @@ export function keyAxisOf(
     );
   };
   const shares = regions.map(({ startKey }) => shareOf(startKey));
+  const isBinned = w / regions.length < COLUMN_MIN;
+  const closed = isBinned ? binsOf(regions, x, w, chosen) : columnsOf(regions, shares, x, w);
   const columns =
-    w / regions.length < COLUMN_MIN
-      ? binsOf(regions, x, w, chosen)
-      : withOpened(columnsOf(regions, shares, x, w), opened, x, w);
+    (opened === null || isBinned ? null : withOpened(closed, opened.region, x, w)) ??
+    // Only a log that the visitor asked for may squeeze the other Regions into bins.
+    (opened?.isPinned === true
+      ? withOpened(binsOf(regions, x, w, opened.region), opened.region, x, w)
+      : null) ??
+    closed;
   const byRegion = new Map(columns.flatMap((column) => column.regions.map((id) => [id, column] as const)));
   const edges = [...columns.map(({ startKey }) => shareOf(startKey)), 1];
   const xOf = (key: string): number => {
@@ -124,15 +129,17 @@ function columnsOf(regions: readonly RegionRow[], shares: readonly number[], x: 
   }));
 }
 
-/** Widens one column for its log, as far as the others stay wide enough to click. */
-function withOpened(columns: Column[], opened: RegionId | null, x: number, w: number): Column[] {
+/** Widens one column for its log, as far as the others stay wide enough to click. Null if that leaves the log no room. */
+function withOpened(columns: Column[], opened: RegionId, x: number, w: number): Column[] | null {
   const own = columns.find(({ regions }) => regions[0] === opened);
-  if (own === undefined) return columns;
-  const narrowest = Math.min(...columns.flatMap((column) => (column === own ? [] : [column.w])));
+  if (own === undefined) return null;
+  const narrowest = Math.min(
+    ...columns.flatMap((column) => (column === own || column.isBin ? [] : [column.w])),
+  );
   const scale = clamp((w * (1 - OPEN_SHARE)) / (w - own.w || 1), Math.min(1, COLUMN_MIN / narrowest), 1);
   const openW = w - (w - own.w) * scale;
   const cellW = clamp(openW * OPEN_CELL.share, OPEN_CELL.leastPx, OPEN_CELL.mostPx);
-  if (openW < 2.5 * OPEN_CELL.leastPx) return columns;
+  if (openW < 2.5 * OPEN_CELL.leastPx) return null;
   let left = x;
   return columns.map((column) => {
     const placed =

@@ -15,7 +15,13 @@ import { place } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
 
 /** A Region's log, right of its cells. Above each entry stands its index, or that a client was told OK. */
-export function OpenLog({ openLog, column, layout, frame }: RowProps & { openLog: Opened; column: Column }) {
+export function OpenLog({
+  openLog,
+  column,
+  layout,
+  frame,
+  state,
+}: RowProps & { openLog: Opened; column: Column }) {
   const { region, records } = openLog;
   const log = useMemo(() => logAt(records, region, frame.at, null, frame.peers), [records, region, frame]);
   const cells = cellsOf(column);
@@ -63,7 +69,13 @@ export function OpenLog({ openLog, column, layout, frame }: RowProps & { openLog
           return (
             peer !== undefined && (
               <div key={peer.store} className="pointer-events-none flex" data-mark="log" style={style}>
-                <LogEntries log={log} row={rowOf(log, peer)} indexes={indexes} w={w} h={cellH} />
+                {indexes.length === 0 && region === state.pinnedLog ? (
+                  <small className="self-center truncate pl-2 text-xs text-ink-2">
+                    {words.idle(peer.last)}
+                  </small>
+                ) : (
+                  <LogEntries log={log} row={rowOf(log, peer)} indexes={indexes} w={w} h={cellH} />
+                )}
               </div>
             )
           );

@@ -18,7 +18,6 @@ import { place, Spot } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
 import { cellsOf } from './key-axis.ts';
 import { usePage } from '../state/context.ts';
-import { isImported } from '../../scenario/document/imported.ts';
 import { shortKey } from '../base/short.ts';
 
 /** PD's members, the client with its writes, and the names of the Regions. */
@@ -65,15 +64,13 @@ function AboveZones(props: RowProps) {
 }
 
 /** What the axis is; or, once a Region is selected, the button that opens and closes its log. */
-function AxisName({ layout, frame, axis, state, scenario }: RowProps) {
-  const { selection, openLog } = state;
+function AxisName({ layout, frame, axis, state }: RowProps) {
   const pinnedLog = frame.regions.some(({ id }) => id === state.pinnedLog) ? state.pinnedLog : null;
   const { store } = usePage();
   const words = say.story.stage;
-  const region = pinnedLog ?? regionOf(selection);
-  const canOpen =
-    !isImported(scenario) && !axis.columns.some(({ isBin }) => isBin) && region !== openLog?.region;
-  if (region !== null && (pinnedLog !== null || canOpen))
+  const region = pinnedLog ?? regionOf(state.selection);
+  const column = axis.columnOf(region ?? 0);
+  if (pinnedLog !== null || (column !== undefined && column.cellW === undefined))
     return (
       <button
         type="button"
