@@ -59,6 +59,16 @@ test('the mouse opens and closes the log of any Region', async ({ page }) => {
   await expect(marks(page)).toHaveCount(0);
 });
 
+test('a log opens among bins, and an idle one says where it ends @full', async ({ page }) => {
+  await open(page, '#/huge?t=1s');
+  await thing(page, /^Region 500, keys/).click();
+  await page.getByRole('button', { name: 'Open log' }).click();
+  await expect(page.locator('[data-mark=log]').filter({ hasText: /ends at entry \d/ })).toHaveCount(3);
+  expect(await act(page, 'transferLeader region=500 store=27')).toBe('');
+  await seek(page, '1.3s');
+  await expect(page.getByRole('list', { name: /^The log of Region 500/ })).toHaveCount(3);
+});
+
 test('the line of a stuck tide ends at a lock in another Region', async ({ page }) => {
   await open(page, '#/one-lock-holds-all?t=6s');
   await expect(cell(page, 4, 1)).toHaveAccessibleDescription('lock of “x”: held for 3.8 s');
@@ -151,4 +161,14 @@ test('messages wait behind a cut, and after a long one the links are seen to rec
   await expect(notes.first()).toBeVisible();
   await seek(page, '3.8s');
   await expect(notes).toHaveCount(0);
+});
+
+test('a store that hears its leader again shows no unanswered pre-vote', async ({ page }) => {
+  await open(page, '#/first-light?t=3s');
+  expect(await act(page, 'fault id=c fault=partition-az az=az-3')).toBe('');
+  await seek(page, '5s');
+  await expect(cell(page, 1, 3)).toContainText('pre-vote');
+  expect(await act(page, 'heal id=c')).toBe('');
+  await seek(page, '5.4s');
+  await expect(cell(page, 1, 3)).not.toContainText('pre-vote');
 });

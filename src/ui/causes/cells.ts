@@ -42,7 +42,13 @@ export function cellMarkOf(
     const isCurrent = round.ended === null || round.ended.isWon || answer?.refusal !== null;
     return answer !== undefined && isCurrent ? (answerOf(round, answer) ?? []) : [];
   });
-  const lost = rounds.find(({ asker, ended }) => asker === store && ended?.isWon === false);
+  // A lost round stays for its refusals. Without any it would look open, as if the store still heard nobody.
+  const lost = rounds.find(
+    (round) =>
+      round.asker === store &&
+      round.ended?.isWon === false &&
+      round.answers.some(({ refusal }) => refusal !== null),
+  );
   // A candidate that has since voted for the winner shows that vote.
   const hasYielded = rounds.some(
     (round) =>
