@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { overlaps } from '../src/ui/base/geometry.ts';
 import { axeOn } from './axe.ts';
 import { expect, linkOf, open, openAt, pause, seek, test } from './helpers.ts';
 
@@ -77,4 +78,24 @@ test('one database gets a large transaction in pieces, and the other whole', asy
   await page.setViewportSize({ width: 390, height: 844 });
   await openAt(page, 'txn-large-sink', '3s');
   await expect(page.locator('.txn-pieces')).toHaveText([/mysql-1in \d+ pieces/, /mysql-2whole/]);
+});
+
+test('the label of a wait covers no padlock and no other label @full', async ({ page }) => {
+  await openAt(page, 'txn-bank', '1s');
+  await more(page, 'hold-row');
+  await pause(page);
+  await seek(page, '1.3s');
+  await expect(page.locator('[data-wait]')).toHaveCount(3);
+  const boxesOf = (selector: string) =>
+    page
+      .locator(selector)
+      .evaluateAll((all) =>
+        all
+          .map((each) => each.getBoundingClientRect())
+          .map(({ x, y, width, height }) => ({ x, y, w: width, h: height })),
+      );
+  const labels = await boxesOf('.txn-wait rect');
+  const boxes = [...labels, ...(await boxesOf('.txn-lock'))];
+  expect(labels).not.toEqual([]);
+  expect(labels.filter((label) => boxes.some((box) => box !== label && overlaps(box, label)))).toEqual([]);
 });

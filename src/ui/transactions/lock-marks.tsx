@@ -1,18 +1,18 @@
-import { clamp, rect } from '../base/geometry.ts';
-import type { Point } from '../base/geometry.ts';
+import { centre, clamp, rect } from '../base/geometry.ts';
 import { refTo } from '../base/refs.ts';
 import type { TxnScene } from '../stage/scene.ts';
 import { place, Spot } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
 import { say } from '../strings/index.ts';
 import { titleOfDrawn } from '../subjects/transactions.ts';
-import type { DrawnTxn } from '../subjects/transactions.ts';
 import { Glyph } from './glyph.tsx';
-import { layoutLocks, pointOfLock } from './layout-locks.ts';
+import { layoutLocks } from './layout-locks.ts';
 import type { LockMark } from './layout-locks.ts';
 import { layoutPills } from './layout-pills.ts';
 import type { TxnPill } from './layout-pills.ts';
-import { prewrittenIn, rowName, widthOfWords } from './words.ts';
+import { layoutWaits } from './layout-waits.ts';
+import type { WaitArrow } from './layout-waits.ts';
+import { prewrittenIn, rowName } from './words.ts';
 
 /** A transaction with more locks has a thread only to its primary. */
 const THREADS_MAX = 4;
@@ -29,8 +29,10 @@ export function LockMarks({ txns: { drawn }, ...props }: RowProps & { txns: TxnS
         {pills.map((pill) => (
           <g key={pill.txn.startTs} className={`txn-${pill.txn.colour}`}>
             <path className="txn-thread" d={threadsOf(pill, marks, layout.header.y + layout.header.h)} />
-            <Wait pill={pill} drawn={drawn} marks={marks} {...props} />
           </g>
+        ))}
+        {layoutWaits(pills, drawn, marks, props).map((arrow) => (
+          <Wait key={arrow.txn.startTs} {...arrow} />
         ))}
       </svg>
       {marks.map((mark) => (
@@ -119,46 +121,9 @@ function threadsOf({ txn, box }: TxnPill, marks: readonly LockMark[], bendY: num
     .join('');
 }
 
-/** From the waiter's own lock, or else its pill, to the lock that it wants. Every arrow bends to its left, so a cycle is a ring. */
-function Wait({
-  pill: { txn, box },
-  drawn,
-  marks,
-  axis,
-  layout,
-}: Pick<RowProps, 'axis' | 'layout'> & {
-  pill: TxnPill;
-  drawn: readonly DrawnTxn[];
-  marks: readonly LockMark[];
-}) {
-  const { wait } = txn;
-  const holder = drawn.find(({ startTs }) => startTs === wait?.holderTs);
-  const goal = wait === undefined || holder === undefined ? null : pointOfLock(wait.key, holder, marks, axis);
-  if (wait === undefined || holder === undefined || goal === null) return null;
-  const own = marks.find((mark) => mark.txn === txn && mark.isOnLeader && mark.x !== null);
-  const start = own === undefined ? { x: box.x + box.w / 2, y: box.y + box.h } : { x: own.x ?? 0, y: own.y };
-  const length = Math.hypot(goal.x - start.x, goal.y - start.y) || 1;
-  const isMutual = holder.wait?.holderTs === txn.startTs;
-  const bend =
-    own === undefined ? 0 : (isMutual ? clamp(0.4 * length, 50, 90) : clamp(0.22 * length, 26, 56)) / length;
-  const control = {
-    x: (start.x + goal.x) / 2 + (goal.y - start.y) * bend,
-    y: (start.y + goal.y) / 2 - (goal.x - start.x) * bend,
-  };
-  const [from, tip, to] = [
-    towards(start, control, own?.radius ?? 0),
-    towards(goal, control, goal.radius + 1),
-    towards(goal, control, goal.radius + 9),
-  ];
-  const angle = (Math.atan2(tip.y - to.y, tip.x - to.x) * 180) / Math.PI;
-  const path = `M${from.x} ${from.y}Q${control.x} ${control.y} ${to.x} ${to.y}`;
-  const words = wait.isDeadlock
-    ? say.txn.lock.deadlock
-    : say.txn.lock.waitsFor(say.txn.quoted(titleOfDrawn(holder)));
-  const w = widthOfWords(words, layout.unit) + 10;
-  const middle = { x: (from.x + 2 * control.x + to.x) / 4, y: (from.y + 2 * control.y + to.y) / 4 };
+function Wait({ txn, isDeadlock, path, tip, angle, words, label }: WaitArrow) {
   return (
-    <g className="txn-wait" data-wait={wait.isDeadlock ? 'deadlock' : ''}>
+    <g className={`txn-wait txn-${txn.colour}`} data-wait={isDeadlock ? 'deadlock' : ''}>
       <path d={path} className="txn-halo" />
       <path d={path} />
       <path
@@ -166,19 +131,12 @@ function Wait({
         className="txn-head"
         transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`}
       />
-      {own !== undefined && Math.abs(goal.x - start.x) > w + 44 && (
+      {label !== null && (
         <>
-          <rect x={middle.x - w / 2} y={middle.y - 9} width={w} height={18} rx={9} />
-          <text x={middle.x} y={middle.y}>
-            {words}
-          </text>
+          <rect x={label.x} y={label.y} width={label.w} height={label.h} rx={9} />
+          <text {...centre(label)}>{words}</text>
         </>
       )}
     </g>
   );
-}
-
-function towards(from: Point, to: Point, distance: number): Point {
-  const share = distance / (Math.hypot(to.x - from.x, to.y - from.y) || 1);
-  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }

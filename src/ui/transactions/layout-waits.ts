@@ -1,0 +1,87 @@
+import { clamp, grown, overlaps, rect } from '../base/geometry.ts';
+import type { Point, Rect } from '../base/geometry.ts';
+import type { RowProps } from '../stage/spot.tsx';
+import { say } from '../strings/index.ts';
+import { titleOfDrawn } from '../subjects/transactions.ts';
+import type { DrawnTxn } from '../subjects/transactions.ts';
+import { pointOfLock } from './layout-locks.ts';
+import type { LockMark } from './layout-locks.ts';
+import type { TxnPill } from './layout-pills.ts';
+import { widthOfWords } from './words.ts';
+
+export interface WaitArrow {
+  readonly txn: DrawnTxn;
+  readonly isDeadlock: boolean;
+  readonly path: string;
+  readonly tip: Point;
+  /** In degrees. */
+  readonly angle: number;
+  readonly words: string;
+  /** Where the words stand; null if they have no room. */
+  readonly label: Rect | null;
+}
+
+type Stage = Pick<RowProps, 'axis' | 'layout'>;
+
+/** An arrow for each transaction that waits. A label that would cover a padlock or another label is left out. */
+export function layoutWaits(
+  pills: readonly TxnPill[],
+  drawn: readonly DrawnTxn[],
+  marks: readonly LockMark[],
+  stage: Stage,
+): WaitArrow[] {
+  const placed: WaitArrow[] = [];
+  const padlocks = marks.flatMap(({ x, y, radius }) => (x === null ? [] : grown(rect(x, y, 0, 0), radius)));
+  for (const arrow of pills.flatMap((pill) => arrowOf(pill, drawn, marks, stage) ?? [])) {
+    const { label } = arrow;
+    const taken = [...padlocks, ...placed.flatMap((each) => each.label ?? [])];
+    // The first arrow is drawn lowest, where it crosses no label.
+    if (label === null || taken.some((box) => overlaps(box, label)))
+      placed.unshift({ ...arrow, label: null });
+    else placed.push(arrow);
+  }
+  return placed;
+}
+
+/** From the waiter's own lock, or else its pill, to the lock that it wants. Every arrow bends to its left, so a cycle is a ring. */
+function arrowOf(
+  { txn, box }: TxnPill,
+  drawn: readonly DrawnTxn[],
+  marks: readonly LockMark[],
+  { axis, layout }: Stage,
+): WaitArrow | null {
+  const { wait } = txn;
+  const holder = drawn.find(({ startTs }) => startTs === wait?.holderTs);
+  const goal = wait === undefined || holder === undefined ? null : pointOfLock(wait.key, holder, marks, axis);
+  if (wait === undefined || holder === undefined || goal === null) return null;
+  const own = marks.find((mark) => mark.txn === txn && mark.isOnLeader && mark.x !== null);
+  const start = own === undefined ? { x: box.x + box.w / 2, y: box.y + box.h } : { x: own.x ?? 0, y: own.y };
+  const length = Math.hypot(goal.x - start.x, goal.y - start.y) || 1;
+  const isMutual = holder.wait?.holderTs === txn.startTs;
+  const bend =
+    own === undefined ? 0 : (isMutual ? clamp(0.4 * length, 50, 90) : clamp(0.22 * length, 26, 56)) / length;
+  const control = {
+    x: (start.x + goal.x) / 2 + (goal.y - start.y) * bend,
+    y: (start.y + goal.y) / 2 - (goal.x - start.x) * bend,
+  };
+  const [from, tip, to] = [
+    towards(start, control, own?.radius ?? 0),
+    towards(goal, control, goal.radius + 1),
+    towards(goal, control, goal.radius + 9),
+  ];
+  const angle = (Math.atan2(tip.y - to.y, tip.x - to.x) * 180) / Math.PI;
+  const path = `M${from.x} ${from.y}Q${control.x} ${control.y} ${to.x} ${to.y}`;
+  const words = wait.isDeadlock
+    ? say.txn.lock.deadlock
+    : say.txn.lock.waitsFor(say.txn.quoted(titleOfDrawn(holder)));
+  const w = widthOfWords(words, layout.unit) + 10;
+  const middle = { x: (from.x + 2 * control.x + to.x) / 4, y: (from.y + 2 * control.y + to.y) / 4 };
+  const hasRoom = own !== undefined && Math.abs(goal.x - start.x) > w + 44;
+  const label = hasRoom ? rect(middle.x - w / 2, middle.y - 9, w, 18) : null;
+  return { txn, isDeadlock: wait.isDeadlock, path, tip, angle, words, label };
+}
+
+function towards(from: Point, to: Point, distance: number): Point {
+  const share = distance / (Math.hypot(to.x - from.x, to.y - from.y) || 1);
+  return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+}
