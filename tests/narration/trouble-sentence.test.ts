@@ -76,3 +76,12 @@ test('no votes are counted for a Region that has been merged away since', () => 
   expect(sentence).toMatch(/^You merged Region 1 into 2/);
   expect(sentence).not.toContain('to lead Region 1');
 });
+
+test.each([4.7, 5, 5.2])(
+  'at %d s, a dead store’s election is not told as the result of killing a capture',
+  (seconds) => {
+    const [, sentence] = toldAt(seconds, ['4.5s kill process=capture-b'], storyOf('a-store-dies'));
+    expect(sentence).toMatch(/^You killed capture B\./);
+    expect(sentence).not.toContain('votes');
+  },
+);
