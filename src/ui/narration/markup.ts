@@ -8,6 +8,9 @@ export interface Piece {
   readonly marked: boolean;
 }
 
+/** Parts the two characters of a mark. It is a word joiner, which has no width. */
+const ESCAPE = '\u2060';
+
 /** Several things may share their words: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word, as does an author's `**lost**`. */
 export function piecesOf(text: string): readonly Piece[] {
   const pieces: Piece[] = [];
@@ -22,7 +25,12 @@ export function piecesOf(text: string): readonly Piece[] {
     end = match.index + match[0].length;
   }
   if (end < text.length) pieces.push({ words: text.slice(end), refs: [], marked: false });
-  return pieces;
+  return pieces.map((piece) => ({ ...piece, words: piece.words.replaceAll(ESCAPE, '') }));
+}
+
+/** A key, value or statement that somebody typed, with nothing in it read as markup. */
+export function verbatim(text: string): string {
+  return text.replaceAll(/([*[\]])(?=\1)/g, `$1${ESCAPE}`);
 }
 
 export function plainOf(text: string): string {

@@ -8,6 +8,7 @@ import { isSlow, nodeNumberOf } from './design-verbs/views.ts';
 import { expected, first, hasHappened, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 import { faultOpening, healOpening } from './fault-openings.ts';
+import { verbatim } from './markup.ts';
 import { messageOpening, messageSteps } from './message-steps.ts';
 import { named, zoneLink } from './names.ts';
 import { aftermath } from './outage-steps.ts';
@@ -54,11 +55,11 @@ const MEMBERSHIP = { opening: askedPd, steps: membershipSteps };
 
 /** An operation that was typed for a client. Its text is the visitor's, and is not searched for names. */
 const TYPED: Narration<unknown> = {
-  opening: (_, { words }) => actions().sent(words),
+  opening: (_, { words }) => actions().sent(verbatim(words)),
   steps: (_, evidence) => [expected(say.story.steps.answered, first(evidence, 'client.answered'))],
   reply(_, evidence) {
     const answered = first(evidence, 'client.answered');
-    return answered && { at: answered.at, words: say.story.answer(tell(answered.answer)) };
+    return answered && { at: answered.at, words: say.story.answer(verbatim(tell(answered.answer))) };
   },
 };
 
@@ -134,7 +135,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitRegion: {
     opening(action, evidence) {
       const isCut = hasHappened(splitOf(action, evidence).cut, evidence);
-      if (action.key !== undefined) return actions().splitAt(action.region, action.key, isCut);
+      if (action.key !== undefined) return actions().splitAt(action.region, verbatim(action.key), isCut);
       if (!isCut) return actions().askedToSplit(action.region);
       return actions().split(action.region, slowedTestWrite(evidence) !== undefined);
     },
@@ -285,7 +286,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   restore: TOOL,
 
   sql: {
-    opening: ({ text }) => actions().sent(text),
+    opening: ({ text }) => actions().sent(verbatim(text)),
     steps: ({ text }, evidence) => [
       expected(say.story.steps.sent, evidence),
       expected(
@@ -298,7 +299,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     reply({ text }, evidence) {
       const answered = first(evidence, 'stream.answered', (event) => event.text === text);
       if (answered === undefined) return undefined;
-      const words = tell(answered.says);
+      const words = verbatim(tell(answered.says));
       const isOneOfMany = evidence.frame.streams.length > 1;
       return {
         at: answered.at,
