@@ -33,8 +33,8 @@ export const board = {
       resume: 'Resume',
       deleteStore: 'Take out',
       cancelDeleteStore: 'Keep',
-      killAz: 'Cut power',
-      restartAz: 'Restore',
+      killAz: 'Power off',
+      restartAz: 'Power on',
     },
   },
 } as const;

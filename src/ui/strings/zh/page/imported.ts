@@ -92,7 +92,7 @@ export const board: Said<typeof countsEnglish> = {
       deleteStore: '下线',
       cancelDeleteStore: '保留',
       killAz: '断电',
-      restartAz: '恢复供电',
+      restartAz: '通电',
     },
   },
 };
