@@ -19,7 +19,7 @@ function start(page: Page, run: string | object, options: DemoOptions) {
 async function keep(page: Page, name: string, part: Pick<Locator, 'screenshot'> = page): Promise<void> {
   await expect(page.locator('[data-toast]')).toHaveCount(0);
   await painted(page);
-  const input = await part.screenshot({ animations: 'disabled' });
+  const input = await part.screenshot({ animations: 'disabled', style: '[data-pointer] { display: none }' });
   const filter =
     'split[a][b];[a]palettegen=max_colors=128:reserve_transparent=0[p];[b][p]paletteuse=dither=none';
   execFileSync(
