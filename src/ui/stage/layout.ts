@@ -441,7 +441,7 @@ function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts)
 }
 
 function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject, hasLocks = false }: Parts): number {
-  if (isCompact) return isCrowded || hasSubject || hasLocks ? 96 : 80;
+  if (isCompact) return isCrowded || hasSubject || hasLocks ? px(96, 96) : px(80, 80);
   return isCrowded ? px(214, 180) : px(196, 172);
 }
 
