@@ -152,6 +152,8 @@ test('no labels overlap on the tide while transactions wait for a held row', asy
   await page.locator('[data-more-verb=hold-row]').click();
   await expect(page.locator('[data-caption]')).toContainText('“hold”');
   await pause(page);
+  // The click's notice covers the title for about as long as labels may take to settle.
+  await page.locator('[data-toast]').waitFor({ state: 'detached' });
   for (const moment of ['2s', '2.5s', '3s', '3.5s']) {
     await seek(page, moment);
     await expectWholeLabels(page, moment);
