@@ -8,7 +8,7 @@ export interface Piece {
   readonly marked: boolean;
 }
 
-/** Parts the two characters of a mark. It is a word joiner, which has no width. */
+/** A zero-width word joiner. Between two brackets or asterisks, it keeps them from being read as markup. */
 const ESCAPE = '\u2060';
 
 /** Several things may share their words: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word, as does an author's `**lost**`. */

@@ -4,6 +4,7 @@ import { hatch } from '../base/canvas.ts';
 import { rect } from '../base/geometry.ts';
 import { hibernating, regionsById } from '../base/lookup.ts';
 import type { Highlights } from '../narration/highlights.ts';
+import { cellsOf } from './key-axis.ts';
 import type { Line } from './layout.ts';
 import { arrowhead } from './paint-writes.ts';
 import { faded, upright } from '../base/pen.ts';
@@ -97,7 +98,7 @@ function paintTransfer(
   const direction = Math.sign(to.y - from.y);
   const [y0, y1] =
     direction > 0 ? [from.cellY + from.cellH, to.cellY - 1] : [from.cellY, to.cellY + to.cellH + 1];
-  const x = column.x + (column.cellW ?? column.w) * 0.86;
+  const x = column.x + cellsOf(column).w * 0.86;
   faded(context, 0.9, () => {
     upright(context, x, y0, y1 - 8 * direction, { colour: colours.accent, width: 2.5 });
     arrowhead(context, x, y1, 6, colours.accent, direction);

@@ -35,7 +35,7 @@ export function layoutWaits(
   for (const arrow of pills.flatMap((pill) => arrowOf(pill, drawn, marks, stage) ?? [])) {
     const { label } = arrow;
     const taken = [...padlocks, ...placed.flatMap((each) => each.label ?? [])];
-    // The first arrow is drawn lowest, where it crosses no label.
+    // Arrows without a label are drawn first, so that they pass under the labels.
     if (label === null || taken.some((box) => overlaps(box, label)))
       placed.unshift({ ...arrow, label: null });
     else placed.push(arrow);
