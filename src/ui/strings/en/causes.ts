@@ -34,7 +34,7 @@ export const causes = {
       backlog: (entries: number) => `${entries} ${entries === 1 ? 'entry' : 'entries'} not applied`,
       told: 'told OK',
       toldAt: (write: string, moment: string) => `The client was told OK for ${write} at ${moment}`,
-      idle: (last: number) => `ends at entry ${last}; no recent entries`,
+      idle: (last: number) => `ends at entry ${last}`,
       open: 'Open log',
       close: 'Close log',
     },

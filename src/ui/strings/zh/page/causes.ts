@@ -35,7 +35,7 @@ export const causes: Pick<Strings, 'causes'> = {
       backlog: (entries) => `${entries} 条日志未应用`,
       told: '已回复 OK',
       toldAt: (write, moment) => `客户端在 ${moment} 收到了 ${write} 的 OK`,
-      idle: (last) => `止于日志 ${last}，近期无新日志`,
+      idle: (last) => `止于日志 ${last}`,
       open: '展开日志',
       close: '收起日志',
     },
