@@ -8,7 +8,7 @@ import type { World } from './world.ts';
 
 const MS = 1_000;
 
-/** Runs on, and counts how often `a` has lost its connection to `b`. The keepalive timeout is 50 ms. */
+/** Runs on, and counts how often `a` has lost its connection to `b`. The keepalive timeout is 50 ms, so data may wait for 11.5 ms. */
 function lossesBy(world: World, ms: number): number {
   runTo(world, ms * MS);
   return toy(world, 'a').happened.filter((line) => line === 'lost b').length;
@@ -35,7 +35,7 @@ test('messages wait behind a cut, and arrive in order when it heals', () => {
   const world = connected();
   cut(world);
   sendNumbers(world, 'a', 'b', 1, 2);
-  expect(logBy(world, 'b', 55)).toEqual([]);
+  expect(logBy(world, 'b', 20)).toEqual([]);
   const copy = world.clone();
   sendNumbers(world, 'a', 'b', 3);
   world.healFault('a');
@@ -44,11 +44,12 @@ test('messages wait behind a cut, and arrive in order when it heals', () => {
   expect(copy.backlogs()).toHaveLength(2);
 });
 
-test('the keepalive ends the wait for both ends, and a handshake that fails only for the sender', () => {
+test('data that waits too long ends the connection for both ends, and a handshake that fails only for the sender', () => {
   const world = connected();
   cut(world);
+  runTo(world, 50 * MS);
   sendNumbers(world, 'a', 'b', 1);
-  expect([lossesBy(world, 60), lossesBy(world, 70)]).toEqual([0, 1]);
+  expect([lossesBy(world, 62), lossesBy(world, 70)]).toEqual([0, 1]);
   sendNumbers(world, 'a', 'b', 2);
   expect([lossesBy(world, 90), lossesBy(world, 100)]).toEqual([1, 2]);
   sendNumbers(world, 'a', 'b', 3);
@@ -66,6 +67,50 @@ test('a one-way cut lets the other direction pass, but no handshake', () => {
   runTo(world, 70 * MS);
   sendNumbers(world, 'b', 'a', 3);
   expect(logBy(world, 'a', 200)).toEqual(['2 from b', 'lost b']);
+});
+
+test.each([
+  ['stays', [], [0, 1]],
+  ['heals in time', [18], [0, 0]],
+])(
+  'data whose acknowledgement is behind a cut that %s arrives, and times out like any other',
+  (_, heals, losses) => {
+    const world = connected();
+    cut(world, 'b', 'a');
+    sendNumbers(world, 'a', 'b', 1);
+    expect(logBy(world, 'b', 15)).toEqual(['1 from a']);
+    for (const ms of heals) {
+      runTo(world, ms * MS);
+      world.healFault('b');
+    }
+    expect([lossesBy(world, 22), lossesBy(world, 25)]).toEqual(losses);
+  },
+);
+
+test('healing one direction does not restart the timeout', () => {
+  const world = connected();
+  cut(world);
+  cut(world, 'b', 'a');
+  sendNumbers(world, 'a', 'b', 1);
+  runTo(world, 18 * MS);
+  world.healFault('a');
+  expect([lossesBy(world, 22), lossesBy(world, 25)]).toEqual([0, 1]);
+});
+
+test.each([
+  ['its keepalive, while it is idle', null, 60],
+  ['its data, from when that was sent', 30, 42.7],
+])('a peer learns that a machine has no power from %s', (_, sendsAtMs, ms) => {
+  const world = connected();
+  world.powerOff('b');
+  // An unrelated change of the faults makes all connections try again.
+  runTo(world, 20 * MS);
+  world.healFault('other');
+  if (sendsAtMs !== null) {
+    runTo(world, sendsAtMs * MS);
+    sendNumbers(world, 'a', 'b', 1);
+  }
+  expect([lossesBy(world, ms - 1), lossesBy(world, ms + 1)]).toEqual([0, 1]);
 });
 
 test('a backlog that overflows is lost, and its connection is reset at the healing', () => {

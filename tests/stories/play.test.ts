@@ -21,6 +21,8 @@ const WAITED_MS = 1_000;
 /** The seconds at which the cause of a wait is not known: the fault is healed, and only its last effect remains. */
 const UNKNOWN: Readonly<Record<string, readonly number[]>> = {
   'async-commit': [3],
+  'cas-sent-twice': [6],
+  'ddl-job-lock': [8.3],
   'h4b-stamped-then-deposed': [5.5],
   'h8-lock-after-ts': [4],
   'late-lock': [4.7],

@@ -23,9 +23,9 @@ export const NET = {
   /** How fast a link carries messages. Modelled: 10 Gbit/s. */
   bandwidthBytesPerS: bytes(1_250_000_000),
   /**
-   * How long a silent connection lives before both ends call it broken: across a cut link, or to a paused process.
-   * TiKV: `server.grpc-keepalive-time` (10 s) plus
-   * `grpc-keepalive-timeout` (3 s), in tikv: src/server/config.rs.
+   * How long a connection to a paused process lives. Behind a cut or to a machine without power, a gRPC connection ends once its data
+   * has waited for 3/13 of this. TiKV: `server.grpc-keepalive-time` (10 s) plus `grpc-keepalive-timeout` (3 s), in
+   * tikv: src/server/config.rs.
    */
   keepaliveTimeoutUs: rhythm(13 * US_PER_S, 1_300 * US_PER_MS),
   /**

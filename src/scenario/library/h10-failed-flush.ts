@@ -11,7 +11,7 @@ export const h10FailedFlush = timestampStory({
     cutFromPd(2, ms(2_900)),
     { at: ms(2_950), do: 'put', key: 'a', value: 'v1' },
     { at: ms(3_000), do: 'transferLeader', region: 1, store: 2 },
-    { at: ms(4_000), do: 'put', key: 'x', value: 'v1' },
+    { at: ms(3_500), do: 'put', key: 'x', value: 'v1' },
     { at: ms(5_600), do: 'put', key: 'x', value: 'v2' },
     healLine(2, ms(6_000)),
     { at: ms(7_500), do: 'get', key: 'x' },

@@ -1,5 +1,7 @@
+import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, release } from './drill.ts';
 import { cutBetween, cutWay, slowWay } from './line-faults.ts';
+import { withProductionKeepalive } from './story.ts';
 
 /** Raft paper, 6: joint consensus. */
 export const jointHalves = drill({
@@ -9,6 +11,8 @@ export const jointHalves = drill({
     'A replica moves from store 3 to store 4. During joint consensus, a commit needs a majority of the old members (1, 2, 3) and of the new ones (1, 2, 4) ' +
     '(R-JOINT-BOTH-HALVES). Stores 2 and 3 are cut off before they learn that the change is committed. If the new majority were enough, stores 1 and 4 ' +
     'would acknowledge a write while stores 2 and 3 elect a leader that lacks it.',
+  // The late reply of store 2 must still arrive after the link to it is cut.
+  config: withProductionKeepalive(WATCHABLE_CONFIG),
   workload: [],
   cluster: {
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-1' }],
