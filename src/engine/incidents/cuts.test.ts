@@ -37,9 +37,9 @@ test.each(partOf(SHORT_CUTS, 5))(
   },
 );
 
-test.each([14_500, 17_300, 30_000])('writes resume within 2 s after a cut of %i ms', (ms) => {
+test.each([4_500, 7_300, 30_000])('writes resume within 2 s after a cut of %i ms', (ms) => {
   const { first } = played(45, ...cut(5_000, 5_000 + ms, 'cut-link from=client-1 to=store-1'));
-  expect(first('net.connection-lost').s).toBeCloseTo(18, 0);
+  expect(first('net.connection-lost').s).toBeCloseTo(8, 0);
   expect(first('client.acked', 5.1).s - 5 - ms / 1_000).toSatisfy((s: number) => s > 0 && s < 2);
 });
 
@@ -49,7 +49,7 @@ test.each([
   [1_100, 'both', null],
   [2_000, 'both', null],
   [14_000, 'both', [2.5, 6]],
-  [14_000, 'one', [5.5, 12]],
+  [14_000, 'one', [5.5, 10]],
 ] as const)('etcd’s leader is cut off for %i ms (ways=%s), and replaced after %j s', (ms, ways, range) => {
   const script = ['pd-2', 'pd-3'].flatMap((id) => [
     `5s fault id=${id} fault=cut-link from=${id} to=pd-1 ways=${ways}`,
@@ -61,13 +61,42 @@ test.each([
   expect((range ?? [2.5, 20]).map(isReplacedAfter)).toEqual([false, range !== null]);
 });
 
-test('a zone that has power again resets its old connections, long before their keepalive', () => {
-  const { all } = played(16, '2s killAz az=az-1', '5s restartAz az=az-1');
+test('a zone that has power again resets its old connections, before their data times out', () => {
+  const { all } = played(16, '2s killAz az=az-1', '4s restartAz az=az-1');
   const [learned] = all('net.connection-lost').filter(
     ({ from, to }) => from === 'client-1' && to === 'store-1',
   );
-  expect(learned?.s).toBeCloseTo(5, 2);
-  expect(all('net.connection-lost', 0, 5)).toEqual([]);
+  expect(learned?.s).toBeCloseTo(4, 2);
+  expect(all('net.connection-lost', 0, 4)).toEqual([]);
+});
+
+/** The simulated column of docs/validation.md#grpc-behind-a-cut. */
+test.each([
+  ['fault id=x fault=cut-link from=client-1 to=store-1', 3],
+  ['fault id=x fault=cut-link from=client-1 to=store-1 ways=one', 3],
+  ['fault id=x fault=cut-link from=store-1 to=client-1 ways=one', 3],
+  ['killAz az=az-1', 3],
+  ['pause process=store-1', 13],
+])('after %s, a client loses its connection in %i s', (fault, seconds) => {
+  const { all } = played(20, `5s ${fault}`);
+  const lost = all('net.connection-lost').find(({ from, to }) => from === 'client-1' && to === 'store-1');
+  expect((lost?.s ?? NaN) - 5 - seconds).toSatisfy((later: number) => later >= 0 && later < 0.4);
+});
+
+test('a write that a cut-off leader has taken waits for the client’s 30 s', () => {
+  const script = [2, 3].map((n) => `5s fault id=f${n} fault=cut-link from=store-1 to=store-${n}`);
+  const { all, leaders } = played(40, ...script);
+  expect(leaders(5, 25)).toHaveLength(1);
+  const slowest = Math.max(...all('client.acked').map(({ latencyUs }) => latencyUs / 1e6));
+  expect(slowest).toSatisfy((s: number) => s >= 30 && s < 32);
+});
+
+test('a leader that hears its client but cannot answer costs no timeout of a call', () => {
+  const script = ['store-2', 'store-3', 'client-1'].map(
+    (to) => `5s fault id=${to} fault=cut-link from=store-1 to=${to} ways=one`,
+  );
+  const { first, leaders } = played(30, ...script);
+  expect(first('client.acked', 5.1).s - (leaders(5)[0]?.s ?? NaN)).toBeLessThan(1);
 });
 
 test('a capture gives a handshake 3 s, and a store 5 s', () => {

@@ -4,10 +4,10 @@ import { rhythm, whole } from './setting.ts';
 /** Timeouts and retries of whoever calls the cluster: workloads, captures and tools. */
 export const CLIENT = {
   /**
-   * How long a client waits for the answer to a request, and at most 3 s for PD's. Modelled: client-go waits for 30 s, unless
-   * its keepalive breaks the connection first.
+   * How long a client waits for the answer to a request, and at most 3 s for PD's. client-go: `ReadTimeoutShort`, in
+   * client-go: internal/client/client.go.
    */
-  rpcTimeoutUs: rhythm(10 * US_PER_S, 1 * US_PER_S),
+  rpcTimeoutUs: rhythm(30 * US_PER_S, 1 * US_PER_S),
   /**
    * The first wait after a Region error. Later waits grow without jitter. client-go: the backoffs `regionMiss` and
    * `regionScheduling`.

@@ -33,6 +33,7 @@ import { rest, resume, step } from './threads.ts';
 import type { ThreadHost, ThreadTimer } from './threads.ts';
 import type { Caller, ClientHost } from '../tikv-client/caller.ts';
 import { TikvClient } from '../tikv-client/client.ts';
+import { pdTimeoutUs } from '../tikv-client/pd-link.ts';
 import type { ClientTimer } from '../tikv-client/client.ts';
 import type { Workload } from './workload.ts';
 import { makeWorkload, type WorkloadSpec } from './workloads/index.ts';
@@ -517,7 +518,9 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
   private keepSweeping(ctx: Context): void {
     if (this.sweeping) return;
     this.sweeping = true;
-    ctx.setTimer(Math.ceil(this.client.rpcTimeoutUs / SWEEPS_PER_TIMEOUT), SWEEP);
+    // A call to PD has a shorter timeout, and a sweep must see it in the second half of that.
+    const everyUs = Math.min(this.client.rpcTimeoutUs / SWEEPS_PER_TIMEOUT, pdTimeoutUs(this.client) / 2);
+    ctx.setTimer(Math.ceil(everyUs), SWEEP);
   }
 
   private onSweep(ctx: Context): void {

@@ -12,6 +12,7 @@ import type { Context, Message, Timer } from '../../../sim/actor.ts';
 import type { GetReadState, GetReadStateResponse } from '../../pd/msg.ts';
 import type { Answer, Call, CallSpec } from '../../tikv-client/call.ts';
 import type { Choice } from '../../tikv-client/caller.ts';
+import { pdTimeoutUs } from '../../tikv-client/pd-link.ts';
 import { nextAttempt } from '../../tikv-client/replicas.ts';
 import type { Attempt } from '../../tikv-client/replicas.ts';
 import type { Target } from '../../tikv-client/routes.ts';
@@ -329,7 +330,7 @@ export class ReaderActor extends ClientActor {
   }
 
   private noteWaitForPd(ctx: Context): void {
-    const lateUs = ctx.monotonicUs() - this.client.rpcTimeoutUs / 2;
+    const lateUs = ctx.monotonicUs() - pdTimeoutUs(this.client) / 2;
     const waits = (slot: Slot) => slot.invokedAtUs < lateUs && workOf(slot).phase === 'start-ts';
     const slot = this.slots.busy().find(waits);
     if (slot !== undefined) this.note(slot, ['failure.no-timestamp'], ctx);
