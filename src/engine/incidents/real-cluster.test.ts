@@ -1,31 +1,55 @@
 import { expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
-import { replay, WRITERS } from './testing.ts';
+import { replay, WRITERS, type Incident } from './testing.ts';
 
 /** What TiKV 8.5.5 and client-go were seen to do, on production timers. */
 
 /** The second at which Region 1 has a new leader, after its first one was lost at 5 s. No client wakes a follower. */
-function electedAfter(loss: string, ...set: string[]): number {
+function electedAfter(loss: string, set: string[] = [], setup: Partial<Incident> = {}): number {
   const script = ['4.9s put key=a value=1', `5s ${loss}`];
-  return replay({ seconds: 50, realClocks: true, set, script }).leaders(5)[0]?.s ?? Infinity;
+  return replay({ seconds: 50, realClocks: true, set, script, ...setup }).leaders(5)[0]?.s ?? Infinity;
 }
 
-test.each(['pause process=store-1', 'fault id=f fault=partition-az az=az-1', 'killAz az=az-1'])(
-  'after %s, followers wait for the keepalive, unless hibernation is off',
+test.each(['pause process=store-1', 'killAz az=az-1'])(
+  'after %s, followers that send nothing wait for the keepalive, unless hibernation is off',
   (loss) => {
     const afterKill = electedAfter('kill process=store-1');
     // Of the keepalive's 13 s, a follower counts seven towards its election timeout.
     expect(electedAfter(loss) - afterKill).toSatisfy((later: number) => later > 4.9 && later < 8.1);
-    expect(electedAfter(loss, 'raft.hibernate=false')).toBeCloseTo(afterKill, 1);
+    expect(electedAfter(loss, ['raft.hibernate=false'])).toBeCloseTo(afterKill, 1);
   },
 );
 
+test.each(['fault id=f fault=partition-az az=az-1', 'killAz az=az-1'])(
+  'after %s, busy stores elect as soon as after a kill',
+  (loss) => {
+    const cluster = { splitKeys: ['i', 'q'], pd: { az: 'az-2' }, clientAz: 'az-2' };
+    const after = (what: string) => electedAfter(what, [], { seconds: 30, cluster, workload: [WRITERS] });
+    expect(Math.abs(after(loss) - after('kill process=store-1'))).toBeLessThan(1.1);
+  },
+);
+
+/** Store 1 leads all 24 Regions. */
+const PILED = {
+  splitKeys: Array.from({ length: 23 }, (_, i) => `k${10 + i}`),
+  regions: Array.from({ length: 24 }, () => ({ voters: [1, 2, 3], leader: 1 })),
+};
+
+test.each([
+  ['pdScheduler name=balance-leader state=on', 10],
+  ['evictLeader store=1', 24],
+])('after %s, PD moves %i leaders within 0.3 s, and one round at a time on fast timers', (action, count) => {
+  const incident = { seconds: 14, cluster: PILED, script: [`12.5s ${action}`] };
+  const real = replay({ ...incident, realClocks: true });
+  expect([real.leaders(12.5, 12.8).length, real.leaders(12.8).length]).toEqual([count, 0]);
+  expect(replay(incident).leaders(12.5, 12.8).length).toBeLessThanOrEqual(count / 2);
+});
+
 test('on a connection that lives, the second stale check ends the wait for a silent leader', () => {
-  const at = electedAfter(
-    'pause process=store-1',
+  const at = electedAfter('pause process=store-1', [
     'net.keepaliveTimeoutUs=100s',
     'store.peerStaleCheckUs=15s',
-  );
+  ]);
   expect(at).toBeGreaterThan(30);
   expect(at).toBeLessThan(43);
 });

@@ -7,7 +7,7 @@ import { LIMIT_IDS } from '../../model/server-limits.ts';
 import { parseJson } from './json.ts';
 import { inOrder } from './commands.ts';
 import type { ScenarioDoc } from './document.ts';
-import { withHandshakes } from './handshakes.ts';
+import { withDependentDefaults } from './dependent-defaults.ts';
 import { inOwnZones } from './own-zones.ts';
 import { issueLine } from './schema-parts.ts';
 import { SCENARIO_SCHEMA } from './schema.ts';
@@ -33,7 +33,7 @@ export function parseScenario(json: unknown): ParsedScenario {
   if (!parsed.success) return fail(issueLine(parsed.issues[0], 'scenario', fieldNames()));
   const { $schema: _, ...fields } = parsed.output;
   const cluster = inOwnZones(parsed.output.cluster, upgraded.value['cluster']);
-  const config = withHandshakes(parsed.output.config, upgraded.value['config']);
+  const config = withDependentDefaults(parsed.output.config, upgraded.value['config']);
   const scenario: ScenarioDoc = { ...fields, cluster, config, commands: inOrder(parsed.output.commands) };
   const problem = validate(scenario);
   if (problem !== null) return fail(problem);

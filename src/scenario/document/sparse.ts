@@ -1,13 +1,7 @@
 import { samePlain } from '../../base/same.ts';
-import {
-  DEFAULT_CHANGEFEED,
-  DEFAULT_CHURN,
-  DEFAULT_CLUSTER,
-  DEFAULT_CONFIG,
-  DEFAULT_RUN,
-} from './defaults.ts';
+import { DEFAULT_CHANGEFEED, DEFAULT_CHURN, DEFAULT_CLUSTER, DEFAULT_RUN } from './defaults.ts';
 import type { ScenarioDoc } from './document.ts';
-import { defaultHandshakes } from './handshakes.ts';
+import { defaultsFor } from './dependent-defaults.ts';
 import { workloadDefaults } from '../workloads/index.ts';
 import { DEFAULT_STREAMING, DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 
@@ -17,7 +11,6 @@ export type JsonObject = { readonly [name: string]: Json };
 /** The document as it is written: only what differs from the defaults. `parseScenario` is the inverse. */
 export function toSparse(scenario: ScenarioDoc): JsonObject {
   const { v, id, cluster, config, rules, workload, commands, churn, beats, ...run } = scenario;
-  const net = { ...DEFAULT_CONFIG.net, ...defaultHandshakes(config.net) };
   return {
     v,
     id,
@@ -36,7 +29,7 @@ export function toSparse(scenario: ScenarioDoc): JsonObject {
         })),
       ),
     }),
-    ...unlessEmpty('config', without(plain(config), plain({ ...DEFAULT_CONFIG, net }))),
+    ...unlessEmpty('config', without(plain(config), plain(defaultsFor(config)))),
     ...unlessEmpty('rules', {
       ...listUnlessEmpty('off', rules.off),
       ...listUnlessEmpty('on', rules.on ?? []),

@@ -1,6 +1,6 @@
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaults.ts';
-import { defaultHandshakes } from '../document/handshakes.ts';
+import { defaultHandshakes } from '../document/dependent-defaults.ts';
 import type { StoryId } from './catalogue.ts';
 
 /** A scenario whose id the compiler knows: by default, one with a row in the catalogue. */
@@ -13,7 +13,7 @@ export type StoryParts<Id extends string = StoryId> = Partial<Omit<ScenarioDoc, 
 /** The three default zones, and a distant one for the second cluster. */
 export const FOUR_ZONES: ClusterSpec['azs'] = [...DEFAULT_CLUSTER.azs, { id: 'dr', name: 'Recovery site' }];
 
-/** For a story whose point needs connections that outlast a pause: fast timers would break them after 1.3 s. */
+/** For a story whose point needs connections that outlast a pause or a cut: fast timers would break them after 1.3 s and 0.3 s. */
 export function withProductionKeepalive(config: ScenarioDoc['config']): ScenarioDoc['config'] {
   const net = { ...config.net, keepaliveTimeoutUs: DEFAULT_CONFIG.net.keepaliveTimeoutUs };
   return { ...config, net: { ...net, ...defaultHandshakes(net) } };

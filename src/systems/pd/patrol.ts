@@ -16,7 +16,8 @@ import { changesOf, isOrder } from './placement.ts';
 import { checkRules } from './rule-checker.ts';
 
 export interface PatrolTimer {
-  readonly kind: 'pd.patrol';
+  /** A patrol, or a turn of the schedulers between two patrols. */
+  readonly kind: 'pd.patrol' | 'pd.schedule';
   /** Patrols are numbered: one that was stopped and started again must not run twice. */
   readonly round: number;
 }
@@ -27,6 +28,9 @@ export interface PatrolTimer {
  *     heartbeats ──▶ stores, flow ──┐
  *     Regions, operators ───────────┴─▶ view ──▶ checkers, schedulers ──▶ limits ──▶ operator
  *
+ * A scheduler that has found work does not wait for the next round. It gets another turn after `scheduleIntervalUs`, and whenever an
+ * operator finishes, until it finds nothing (pd: pkg/schedule/schedulers/scheduler_controller.go).
+ *
  * What a person has asked for is done whichever of them are on: a store that leaves is emptied, and one to be kept free of
  * leaders gives them away.
  */
@@ -36,6 +40,9 @@ export class Patrol {
   private rests = new Map<string, string>();
   private round = 0;
   private running = false;
+  /** In its last turn a scheduler began an operator, or had to wait for one. */
+  private hasWork = false;
+  private isTurnArmed = false;
 
   constructor(picture: Picture) {
     this.picture = picture;
@@ -58,6 +65,8 @@ export class Patrol {
     const schedule = { ...this.picture.schedule, ...change };
     this.picture.schedule = schedule;
     this.startRounds(leaving, ctx);
+    // A new scheduler starts at its shortest interval.
+    if (change.settings === undefined) this.armTurn(ctx);
     return schedule;
   }
 
@@ -82,6 +91,7 @@ export class Patrol {
     const wanted = leaving || evicted.length > 0 || schedulers.some((name) => name !== 'joint-state-checker');
     if (wanted && !this.running) {
       this.round++;
+      this.isTurnArmed = false;
       this.arm(ctx);
     }
     this.running = wanted;
@@ -92,10 +102,24 @@ export class Patrol {
     ctx.setTimer(this.picture.config.patrolUs, timer);
   }
 
+  onOperatorEnded(ctx: Context): void {
+    if (this.hasWork) this.armTurn(ctx);
+  }
+
+  private armTurn(ctx: Context): void {
+    const { scheduleIntervalUs, patrolUs } = this.picture.config;
+    if (!this.running || this.isTurnArmed || scheduleIntervalUs >= patrolUs) return;
+    this.isTurnArmed = true;
+    const timer: PatrolTimer = { kind: 'pd.schedule', round: this.round };
+    ctx.setTimer(scheduleIntervalUs, timer);
+  }
+
   /** `paused`: an unsafe recovery is under way, and nothing is scheduled. */
   onTimer(timer: PatrolTimer, around: Around, ctx: Context, paused = false): void {
     if (!this.running || timer.round !== this.round) return;
-    this.arm(ctx);
+    const isPatrol = timer.kind === 'pd.patrol';
+    if (isPatrol) this.arm(ctx);
+    else this.isTurnArmed = false;
     if (paused) return;
     const { picture } = this;
     const nowUs = ctx.monotonicUs();
@@ -112,6 +136,12 @@ export class Patrol {
       if (seen.operators.length !== around.scheduler.running) seen = picture.info(around, nowUs);
       return seen;
     };
+    if (isPatrol) this.runCheckers(info, around, ctx);
+    this.runSchedulers(isPatrol, info, around, ctx);
+  }
+
+  private runCheckers(info: () => ClusterInfo, around: Around, ctx: Context): void {
+    const { picture } = this;
     const { leaving } = info();
     if (picture.keepsReplicas || leaving.length > 0)
       this.showRegions(around, (row) => {
@@ -127,10 +157,17 @@ export class Patrol {
         const advice = checkMerge(rowToCheck(row, around), info());
         if (isProposal(advice)) this.propose(advice, around, ctx);
       });
+  }
+
+  private runSchedulers(isPatrol: boolean, info: () => ClusterInfo, around: Around, ctx: Context): void {
+    const { picture } = this;
+    this.hasWork = false;
     const rng = ctx.rng('patrol');
     const pick = (count: number): number => (count === 0 ? 0 : rng.below(count));
     for (const [name, balance] of balancers())
-      if (picture.isOn(name)) this.follow(name, balance(info(), pick), around, ctx);
+      // PD's shortest interval for hot Regions is a second (pd: pkg/schedule/schedulers/hot_region.go).
+      if (picture.isOn(name) && (isPatrol || name !== 'hot-region'))
+        this.follow(name, balance(info(), pick), around, ctx);
     if (picture.isOn('evict-slow-store') && picture.slow === null)
       this.rest('evict-slow-store', whyNoSlowStore(info()), ctx);
     for (const store of picture.withoutLeaders) {
@@ -154,10 +191,15 @@ export class Patrol {
       this.rest(name, advice, ctx);
       return false;
     }
+    this.hasWork = true;
     const [setting, limit] = this.limit(advice.kind);
-    if (around.scheduler.count(advice.kind) < limit) return this.propose(advice, around, ctx);
-    this.rest(name, ['rest.schedule-limit', setting, limit], ctx);
-    return false;
+    if (around.scheduler.count(advice.kind) >= limit) {
+      this.rest(name, ['rest.schedule-limit', setting, limit], ctx);
+      return false;
+    }
+    const hasBegun = this.propose(advice, around, ctx);
+    if (hasBegun) this.armTurn(ctx);
+    return hasBegun;
   }
 
   /** Says it where it is another reason than before: rounds are many. */
@@ -202,6 +244,8 @@ export class Patrol {
     copy.rests = new Map(this.rests);
     copy.round = this.round;
     copy.running = this.running;
+    copy.hasWork = this.hasWork;
+    copy.isTurnArmed = this.isTurnArmed;
     return copy;
   }
 

@@ -7,6 +7,7 @@ export const PD_QUIET: Omit<PdConfig, 'tsoUpdateUs' | 'tsoWindowMs' | 'operatorT
     etcdTickUs: 500_000,
     etcdElectionUs: 3_000_000,
     patrolUs: 100_000,
+    scheduleIntervalUs: 100_000,
     leaderScheduleLimit: 4,
     regionScheduleLimit: 2_048,
     replicaScheduleLimit: 64,

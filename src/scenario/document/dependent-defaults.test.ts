@@ -13,3 +13,14 @@ test.each([
   expect(parsed.ok && parsed.value.config.net).toEqual({ ...others, ...net });
   expect(parsed.ok && toSparse(parsed.value)).toEqual(written);
 });
+
+test.each([
+  [{ storeDisconnectedUs: 2_000_000 }, 100_000],
+  [{ patrolUs: 100_000 }, 10_000],
+  [{ storeDisconnectedUs: 2_000_000, scheduleIntervalUs: 10_000 }, 10_000],
+])('with %j, PD’s schedulers get a turn every %i µs, and it is saved as it was written', (pd, us) => {
+  const written = { v: 1, id: 'old', config: { pd } };
+  const parsed = parseScenario(written);
+  expect(parsed.ok && parsed.value.config.pd.scheduleIntervalUs).toBe(us);
+  expect(parsed.ok && toSparse(parsed.value)).toEqual(written);
+});
