@@ -8,7 +8,7 @@ type Amount = number | 'never';
 /** How far the real median may lie outside the seeds' range: a margin, or a share of their median if that is more. */
 const TOLERANCES = { wait: [1, 0.15], count: [1, 0.15], period: [0.2, 0.1], rate: [0.2, 0.15] } as const;
 
-/** One value for each pass on the real cluster, and one for each seed of release 0.4.0. Never record these again. */
+/** One value for each pass on the real cluster, and one for each seed of the release that predicted it. Never record these again. */
 interface Figure<Type, Value> {
   readonly type: Type;
   readonly real: readonly Value[];
@@ -18,7 +18,9 @@ interface Figure<Type, Value> {
 type Judged = Figure<keyof typeof TOLERANCES, Amount> | Figure<'exact', string | number | boolean>;
 
 const read = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
-const FIGURES = Object.values<Judged | Figure<'info', unknown>>(JSON.parse(read('measured.json')));
+const figuresIn = (file: string) => Object.values<Judged | Figure<'info', unknown>>(JSON.parse(read(file)));
+const FIGURES = figuresIn('measured.json');
+const CUTS = figuresIn('measured-cuts.json');
 
 function median(amounts: readonly Amount[]): number {
   const sorted = amounts.map((each) => (each === 'never' ? Infinity : each)).sort((a, b) => a - b);
@@ -38,12 +40,20 @@ function agrees({ type, real, predicted }: Judged): boolean {
 }
 
 test('the README and the docs count the predictions that agreed with the real cluster', () => {
-  const judged = FIGURES.filter((figure) => figure.type !== 'info');
-  const counts = { all: String(judged.length), agreed: String(judged.filter(agrees).length) };
-  const validation = read('../../docs/validation.md');
-  expect(/(?<agreed>\d+) of (?<all>\d+) figures/.exec(read('../../README.md'))?.groups).toEqual(counts);
-  expect(/predicted (?<all>\d+) figures\D+(?<agreed>\d+) agreed/.exec(validation)?.groups).toEqual(counts);
-  expect(Number(/Another (\d+) rows/.exec(validation)?.[1])).toBe(FIGURES.length - judged.length);
+  const counts = [FIGURES, CUTS].map((figures) => {
+    const judged = figures.filter((figure) => figure.type !== 'info');
+    return { all: String(judged.length), agreed: String(judged.filter(agrees).length) };
+  });
+  const found = (file: string, pattern: RegExp) =>
+    [...read(file).matchAll(pattern)].map(({ groups }) => groups);
+  const validation = '../../docs/validation.md';
+  expect(found('../../README.md', /(?<agreed>\d+) of (?<all>\d+) figures/g)).toEqual(counts);
+  expect(found(validation, /predicted (?<all>\d+) figures\D+(?<agreed>\d+) agreed/g)).toEqual(counts);
+  expect(found(validation, /Another (?<rows>\d+) rows/g)).toEqual(
+    [FIGURES, CUTS].map((figures) => ({
+      rows: String(figures.filter(({ type }) => type === 'info').length),
+    })),
+  );
 });
 
 test('the table in the docs is a selection of these figures', () => {
