@@ -41,7 +41,7 @@ export type TargetEvent =
       keys: readonly string[];
       tss: readonly Ts[];
     }
-  /** A fault made a target answer a write with this error of its own. */
+  /** A target answered a write with this error of its own, because of a fault or a write conflict. */
   | { kind: 'target.refused'; process: ProcessId; changefeed: ChangefeedId; write: WriteKind; error: string }
   /** Only of the store that holds redo logs: a check must know which of their files are left. */
   | { kind: 'storage.deleted'; process: ProcessId; path: string }

@@ -11,7 +11,7 @@ import type { Table } from '../../model/table-row.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Actor, Context, Message, Timer, Work } from '../../sim/actor.ts';
 import { refuse } from '../../sim/refusal.ts';
-import { enqueued, nextToGrant } from './locks.ts';
+import { enqueued, nextToGrant, rowsOf } from './locks.ts';
 import type { LockQueue, RowLocks } from './locks.ts';
 import type { ExecuteDdl, ExecuteTxn, ExecuteTxnResponse, SqlError, SqlRequest, TxnRequest } from './msg.ts';
 import { isIgnorable } from './msg.ts';
@@ -30,6 +30,10 @@ const LOCK_WAIT_US = 50_000_000;
 interface OpenTxn {
   readonly from: ProcessId;
   readonly txn: number;
+  /** The length of the log at BEGIN. */
+  readonly snapshot: number;
+  /** Its statements, once they have arrived. */
+  readonly request?: ExecuteTxn;
 }
 
 interface LockTimeout extends Timer {
@@ -42,6 +46,7 @@ interface Commit extends Work {
   readonly kind: 'sql.commit';
   readonly from: ProcessId;
   readonly request: ExecuteTxn;
+  readonly snapshot: number;
 }
 
 /** A step of the first schema change of a table is over: as a timer its work, as a write its commit. */
@@ -70,12 +75,17 @@ export interface CommittedTxn {
 /**
  * An SQL database: a transaction takes effect once its COMMIT is on disk. What it executed is kept in order, so that a real database
  * can be brought to the same state.
+ *
+ * MySQL locks rows. In TiDB a sink's transactions are optimistic (tiflow: pkg/sink/mysql/config.go, defaultTiDBTxnMode): they lock
+ * nothing, and COMMIT fails if another transaction has written one of their rows since BEGIN.
  */
 export class SqlServerActor implements Actor {
   readonly groupCommit = true;
   private tables: SqlTables;
   private open: readonly OpenTxn[] = [];
   private locks: LockQueue = [];
+  /** TiDB: the length of the log after each row's last write, which may have been a delete. */
+  private versions = new Map<string, number>();
   /** Schema changes in the order of their arrival. Each waits for the earlier ones of its table; rows do not. */
   private jobs: readonly Job[] = [];
   private committed: SharedLog<CommittedTxn> = SharedLog.empty<CommittedTxn>();
@@ -130,7 +140,7 @@ export class SqlServerActor implements Actor {
   written(work: Work, ctx: Context): void {
     const done = work as Commit | Step;
     if (done.kind === 'sql.commit') {
-      answer(done.from, done.request, { error: this.commit(done.from, done.request, ctx) }, ctx);
+      answer(done.from, done.request, { error: this.commit(done, ctx) }, ctx);
       const released = this.locksOf(done.from, done.request.id);
       this.locks = this.locks.filter((each) => each !== released);
       return this.grant(ctx);
@@ -197,6 +207,7 @@ export class SqlServerActor implements Actor {
     copy.tables = this.tables;
     copy.open = this.open;
     copy.locks = this.locks;
+    copy.versions = new Map(this.versions);
     copy.jobs = this.jobs;
     copy.committed = this.committed.clone();
     return copy;
@@ -217,32 +228,41 @@ export class SqlServerActor implements Actor {
     if (kind === 'sql.begin') {
       // Another try means that the sender has closed the connection of the last one.
       this.rollBack(from, txn);
-      this.open = [...this.open, { from, txn }];
+      this.open = [...this.open, { from, txn, snapshot: this.committed.length }];
     }
     const open = this.open.find((each) => each.from === from && each.txn === txn);
     if (open === undefined) return answer(from, request, { error: '2013 (lost connection)' }, ctx);
     if (kind === 'sql.execute') {
-      this.locks = enqueued(this.locks, from, request);
-      const timeout: LockTimeout = { kind: 'sql.lock-timeout', from, id };
-      if (nextToGrant(this.locks) === undefined) ctx.setTimer(LOCK_WAIT_US, timeout);
+      this.open = this.open.map((each) => (each === open ? { ...open, request } : each));
+      if (this.tidb) this.execute(from, request, ctx);
+      else this.lock(from, request, ctx);
     } else if (kind === 'sql.commit') {
-      const held = must(this.locksOf(from, id), 'statements before COMMIT');
+      const { snapshot } = open;
+      const work: Commit = { kind, from, snapshot, request: must(open.request, 'statements before COMMIT') };
       this.open = this.open.filter((each) => each !== open);
-      this.setState(held, 'committing');
-      const work: Commit = { kind, from, request: held.request };
+      if (!this.tidb) this.setState(must(this.locksOf(from, id), 'locks before COMMIT'), 'committing');
       ctx.write(work, work.request.bytes);
     } else answer(from, request, {}, ctx);
+  }
+
+  private lock(from: ProcessId, request: ExecuteTxn, ctx: Context): void {
+    this.locks = enqueued(this.locks, from, request);
+    const timeout: LockTimeout = { kind: 'sql.lock-timeout', from, id: request.id };
+    if (nextToGrant(this.locks) === undefined) ctx.setTimer(LOCK_WAIT_US, timeout);
   }
 
   /** Executes the statements whose rows are free. Only now can they meet an error, such as a row that the last holder inserted. */
   private grant(ctx: Context): void {
     for (let next = nextToGrant(this.locks); next !== undefined; next = nextToGrant(this.locks)) {
-      const { from, request } = next;
-      const error = this.errorOf(request, ctx);
-      if (error === null) this.setState(next, 'held');
-      else this.rollBack(from, request.txn);
-      answer(from, request, { error }, ctx);
+      this.setState(next, 'held');
+      this.execute(next.from, next.request, ctx);
     }
+  }
+
+  private execute(from: ProcessId, request: ExecuteTxn, ctx: Context): void {
+    const error = this.errorOf(request, ctx);
+    if (error !== null) this.rollBack(from, request.txn);
+    answer(from, request, { error }, ctx);
   }
 
   private timeOut({ from, id }: LockTimeout, ctx: Context): void {
@@ -271,19 +291,25 @@ export class SqlServerActor implements Actor {
 
   private errorOf(request: ExecuteTxn, ctx: Context): SqlError | null {
     const refusal = refuse('sql-server', { ...request, is: 'rows' }, ctx);
-    return refusal ?? errorOfStatements(this.tables, request.statements);
+    const error = refusal ?? errorOfStatements(this.tables, request.statements);
+    // An optimistic transaction checks uniqueness only at COMMIT (`tidb_constraint_check_in_place` is off).
+    return this.tidb && error === 'ErrMySQLDuplicateEntry' ? null : error;
   }
 
-  private commit(
-    from: ProcessId,
-    { changefeed, statements, changes }: ExecuteTxn,
-    ctx: Context,
-  ): SqlError | null {
+  private commit({ from, request, snapshot }: Commit, ctx: Context): SqlError | null {
+    const { changefeed, statements, changes } = request;
+    const unlocked = this.tidb ? rowsOf(request) : [];
+    if (unlocked.some((row) => (this.versions.get(row) ?? 0) > snapshot)) {
+      const error = '9007 (write conflict)';
+      ctx.trace({ kind: 'target.refused', process: ctx.self, changefeed, write: 'rows', error });
+      return error;
+    }
     const after = afterStatements(this.tables, statements);
     if (!after.ok) return after.error;
     this.tables = after.value;
     const texts = statements.map(({ text }) => text);
     if (texts.length > 0) this.keep(texts);
+    for (const row of unlocked) this.versions.set(row, this.committed.length);
     ctx.trace({
       ...{ kind: 'sql.committed', process: ctx.self, changefeed, statements: statements.length },
       ...{ from, texts },

@@ -1,7 +1,7 @@
 import type { ChangefeedId, ProcessId } from '../../model/ids.ts';
 import type { ExecuteTxn } from './msg.ts';
 
-/** The row locks that one transaction holds or waits for. It gets all of them at once, so there are no deadlocks. */
+/** The row locks that one transaction in MySQL holds or waits for. It gets all of them at once, so there are no deadlocks. */
 export interface RowLocks {
   readonly from: ProcessId;
   readonly request: ExecuteTxn;
@@ -14,10 +14,14 @@ export interface RowLocks {
 /** In the order of arrival. Frozen. */
 export type LockQueue = readonly RowLocks[];
 
+/** A key for each row that the statements name. */
+export function rowsOf({ statements }: ExecuteTxn): readonly string[] {
+  return statements.flatMap(({ table, rows }) => rows.map(({ id }) => `${table} ${id}`));
+}
+
 export function enqueued(queue: LockQueue, from: ProcessId, request: ExecuteTxn): LockQueue {
-  const { statements, changefeed } = request;
-  const rows = new Set(statements.flatMap((each) => each.rows.map(({ id }) => `${each.table} ${id}`)));
-  const last: RowLocks = { from, request, rows, state: 'waiting', blocks: [] };
+  const { changefeed } = request;
+  const last: RowLocks = { from, request, rows: new Set(rowsOf(request)), state: 'waiting', blocks: [] };
   // Behind a waiter, it also waits for whatever that one waits for.
   const chain = [last];
   for (const each of queue.toReversed()) if (chain.some((later) => conflict(each, later))) chain.push(each);

@@ -45,7 +45,7 @@ export interface ShowDdlJobs extends Request {
   readonly tables: readonly string[];
 }
 
-/** MySQL's errors, but for the duplicate entry, which goes by the name that the capture gives it. */
+/** MySQL's and TiDB's errors, but for the duplicate entry, which goes by the name that the capture gives it. */
 export type SqlError =
   | TargetError<'sql-server'>
   | 'ErrMySQLDuplicateEntry'
@@ -57,7 +57,8 @@ export type SqlError =
   | '1072 (no such key column)'
   | '1091 (cannot drop)'
   | '1146 (no such table)'
-  | '2013 (lost connection)';
+  | '2013 (lost connection)'
+  | '9007 (write conflict)';
 
 const IGNORABLE: readonly SqlError[] = [
   '1050 (table exists)',
