@@ -13,9 +13,10 @@ function played(
   script: readonly string[],
   set: readonly string[] = [],
   writes = true,
+  limits: object = {},
 ) {
   const run = replay({
-    ...{ seconds, script, set },
+    ...{ seconds, script, set, limits },
     cluster: {
       ...{ splitKeys: ['t3_r0', 't998_r0'], captures: [{ az: 'az-1' }, { az: 'az-2' }] },
       tables: [{ name: 'journal', rows: indexS * 100_000 }],
@@ -114,12 +115,14 @@ describe('a schema change that cannot be delivered', () => {
   test('fails the changefeed by the time since its checkpoint last moved', () => {
     const script = ['7s pause process=mysql-1', `7s ${TRUNCATE}`];
     const sink = 'mysql://mysql-1/?write-timeout=1ms';
-    const { states, all } = played([sink], 0, 125, script, ['ticdc.changefeedErrorStuckUs=115s']);
+    const { states, all } = played([sink], 0, 35, script, ['ticdc.changefeedErrorStuckUs=25s'], true, {
+      'sink.ddl-tries': 2,
+    });
     expect(states).toEqual(['normal', 'warning', 'failed']);
     const [, warned, failed] = all('changefeed.state-changed');
-    // Twenty tries of five seconds come before the first warning.
-    expect(warned?.s).toBeGreaterThan(100);
-    expect((failed?.s ?? 0) - (all('ddl.sent')[0]?.s ?? 0)).toBeCloseTo(115, 0);
+    // Two tries of five seconds and a backoff come before the first warning.
+    expect(warned?.s).toBeGreaterThan(7 + 10.5);
+    expect((failed?.s ?? 0) - (all('ddl.sent')[0]?.s ?? 0)).toBeCloseTo(25, 0);
   });
 
   test.each(['canal-json', 'open-protocol'])('as %s above max-message-bytes is never sent', (protocol) => {

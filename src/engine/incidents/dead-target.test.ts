@@ -1,12 +1,19 @@
 import { expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
 import { Played, S, variantOf } from '../recovery/testing.ts';
 
 /** A quiet bank on one capture, whose changefeed gives up after eight seconds of errors. */
-function played(sink: string, commands: readonly string[], untilS: number): Played {
+function played(
+  sink: string,
+  commands: readonly string[],
+  untilS: number,
+  more: readonly string[] = [],
+): Played {
   const set = [
     ...['cluster.captures=[{"az":"az-1"}]', `cluster.changefeeds[0].sink=${sink}`, 'untilUs=100s'],
     ...['workload[0].threads=1', 'workload[0].thinkUs=300ms', 'workload[0].endAtUs=3s'],
     'config.ticdc.changefeedErrorStuckUs=8s',
+    ...more,
   ];
   return new Played(variantOf('mq-consumer', commands, set), untilS);
 }
@@ -32,24 +39,36 @@ test.each([
   expect([run.engine.drained, run.violated]).toEqual([true, []]);
 });
 
-/** Eight tries of five seconds each: the sink gives up after 42 s. */
+/** A try times out after five seconds. */
 const DATABASE = 'mysql://mysql-1/?write-timeout=1ms';
+const tries = (count: number) => [`limits.sink.sql-tries=${count}`];
+
+test('a database that was down is reported only while it still is (tiflow#7706)', () => {
+  const killed = 'at=1s kill process=mysql-1';
+  const pendingAt = must(
+    played(DATABASE, [killed], 12, tries(3)).all('changefeed.state-changed')[1],
+    'restart',
+  ).at;
+  const back = `at=${Math.floor(pendingAt / 1_000) - 400}ms restart process=mysql-1`;
+  expect(statesOf(played(DATABASE, [killed, back], 12, tries(3)))).toEqual(['normal']);
+});
 
 test('a silent database restarts the changefeed, which is not normal again, and fails', () => {
-  const run = played(DATABASE, ['at=1s pause process=mysql-1'], 87);
+  const run = played(DATABASE, ['at=1s pause process=mysql-1'], 32, tries(2));
   expect(statesOf(run)).toEqual(['normal', 'pending', 'warning', 'pending', 'failed']);
 });
 
 test('a failure counts once for the backoff, however long etcd takes to store it', () => {
-  const slowEtcd = ['at=41.5s fault id=f fault=stall-disk process=etcd-1', 'at=43.3s heal id=f'];
+  const slowEtcd = ['at=6.5s fault id=f fault=stall-disk process=etcd-1', 'at=8.3s heal id=f'];
   const run = played(
     DATABASE,
-    ['at=1s pause process=mysql-1', ...slowEtcd, 'at=43.3s resume process=mysql-1'],
-    47,
+    ['at=1s pause process=mysql-1', ...slowEtcd, 'at=8.3s resume process=mysql-1'],
+    12,
+    tries(1),
   );
   const [, pending, restarted] = run.all('changefeed.state-changed');
-  expect(pending?.at).toBeGreaterThan(43.3 * S);
-  expect(restarted).toMatchObject({ state: 'warning', at: expect.closeTo(43.8 * S, -6) as number });
+  expect(pending?.at).toBeGreaterThan(8.3 * S);
+  expect(restarted).toMatchObject({ state: 'warning', at: expect.closeTo(8.8 * S, -6) as number });
   expect([run.engine.drained, run.violated]).toEqual([true, []]);
 });
 

@@ -1,16 +1,19 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
 import { engineOf } from '../testing.ts';
 import { replay } from './testing.ts';
 
-function bank(seconds: number, script: readonly string[], parameters = '') {
+const MYSQL = 'mysql://mysql-1:3306/';
+const TIDB = 'tidb://tidb-1:4000/';
+
+function bank(seconds: number, script: readonly string[], sink = MYSQL) {
   return replay({
     ...{ seconds, script, realClocks: true, set: ['net.crossClusterUs=20ms'] },
     cluster: {
       stores: [{ az: 'az-1' }],
       replicas: 1,
       captures: [{ az: 'az-1' }, { az: 'az-2' }],
-      changefeeds: [{ id: 'cf-1', sink: `mysql://mysql-1:3306/${parameters}` }],
+      changefeeds: [{ id: 'cf-1', sink }],
     },
     workload: [
       { kind: 'bank', id: 'bank', threads: 1, accounts: 2, thinkUs: '700ms', sumPercent: 0, endAtUs: '12s' },
@@ -21,7 +24,7 @@ function bank(seconds: number, script: readonly string[], parameters = '') {
 /** capture-a freezes after it has sent its statements, and before their answer lets it send COMMIT. */
 function frozen(seconds: number, script: readonly string[], parameters = '') {
   const atMs = Math.round(bank(8, []).first('sink.sent', 5).s * 1_000) + 60;
-  return bank(seconds, [`${atMs}ms pause process=capture-a`, ...script], parameters);
+  return bank(seconds, [`${atMs}ms pause process=capture-a`, ...script], MYSQL + parameters);
 }
 
 test.each([
@@ -51,11 +54,12 @@ test.each([
 });
 
 test('the changefeed starts over with error 1205 after eight waits of 50 s', () => {
-  const { first } = frozen(490, []);
+  const { first } = frozen(600, []);
   const { s, ...change } = first('changefeed.state-changed', 8);
   expect(JSON.stringify(change)).toContain('1205 (lock wait timeout)');
-  const backoffsS = 63.5;
-  expect(s - first('sink.sent', 8).s).toBeCloseTo(8 * 50 + backoffsS, -1);
+  const backoffsS = s - first('sink.sent', 8).s - 8 * 50;
+  expect(backoffsS).toBeGreaterThan(40);
+  expect(backoffsS).toBeLessThan(190);
 });
 
 test('a crash of the database releases the locks', () => {
@@ -84,4 +88,34 @@ test('locks are held until the commit is on disk', () => {
   // The successor can send its COMMIT only then, which takes a round trip.
   expect(successor?.s).toBeGreaterThan(33.04);
   expect(report.ok).toBe(true);
+});
+
+describe('in TiDB', () => {
+  /** A round trip takes 40 ms. The statements leave 80 ms after BEGIN, and COMMIT after 120 ms. */
+  function frozenAfter(ms: number, seconds: number, script: readonly string[]) {
+    const atMs = Math.round(bank(6, [], TIDB).first('sink.sent', 5).s * 1_000) + ms;
+    return bank(seconds, [`${atMs}ms pause process=capture-a`, ...script], TIDB);
+  }
+
+  test('the successor of a frozen capture does not wait, and the late COMMIT is refused', () => {
+    // A capture that freezes before its next tick notices the loss of its session first, and sends no COMMIT.
+    const { engine, report, all, first } = frozenAfter(110, 26, ['22s resume process=capture-a']);
+    expect(first('sql.committed', 8).s - first('sink.sent', 8).s).toBeLessThan(0.2);
+    expect(all('target.refused')).toMatchObject([
+      { error: '9007 (write conflict)', s: expect.closeTo(22, 0) as number },
+    ]);
+    expect(all('sql.committed', 22)).toEqual([]);
+    expect(report).toMatchObject({ ok: true, damage: [], outcome: { result: 'ok' } });
+
+    const again = engineOf(engine.doc, true);
+    again.advance(engine.doc.untilUs);
+    again.seek(21 * US_PER_S);
+    again.advance(engine.doc.untilUs);
+    expect(again.frame().fingerprint).toBe(engine.frame().fingerprint);
+  });
+
+  test('a transaction whose rows nobody else wrote commits, however late', () => {
+    const { all, first } = frozenAfter(110, 10, ['9s resume process=capture-a']);
+    expect([first('sql.committed', 8).from, all('target.refused')]).toEqual(['capture-a', []]);
+  });
 });

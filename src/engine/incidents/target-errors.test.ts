@@ -78,17 +78,18 @@ describe.each([
 
 describe('a database', () => {
   test('with deadlocks gets the transactions again, and the changefeed stays normal (tiflow#3589)', () => {
-    const { all, states, end } = played(MYSQL, 20, [`1s ${refuse('mysql-1', 'error=deadlock percent=25')}`]);
+    const { all, states, end } = played(MYSQL, 20, [`1s ${refuse('mysql-1', 'error=deadlock percent=50')}`]);
     expect(all('target.refused').length).toBeGreaterThan(2);
     expect([states, end]).toEqual([['normal'], WHOLE]);
   });
 
   test('that is read-only restarts the changefeed only after eight tries', () => {
-    const { all, first, reasons } = played(`${MYSQL}?worker-count=1`, 70, [
+    const { all, first, reasons } = played(`${MYSQL}?worker-count=1`, 190, [
       `2s ${refuse('mysql-1', 'error=read-only')}`,
     ]);
     const pending = first('changefeed.state-changed', 1);
     expect([pending.state, all('target.refused', 0, pending.s).length]).toEqual(['pending', 8]);
+    expect(all('target.refused', pending.s - 1, pending.s)).toHaveLength(1);
     expect(reasons).toContain('1290 (read-only)');
   });
 

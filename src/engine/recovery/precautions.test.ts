@@ -60,7 +60,7 @@ test.each([
 });
 
 test('an outage of the store holds rows and syncpoints back, and loses none (tiflow#8089, tiflow#11375)', () => {
-  const run = new Played(variantOf('dr-store-outage', null), 12);
+  const run = new Played(variantOf('dr-store-outage', null), 14);
   expect(run.all('sink.wrote').filter(({ at }) => at > 5 * S && at < 7 * S)).toEqual([]);
   const points = run.all('syncpoint.written').slice(0, 4);
   expect(points.map(({ primaryTs }) => physicalMs(primaryTs))).toEqual([2_000, 4_000, 6_000, 8_000]);

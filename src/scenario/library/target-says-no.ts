@@ -32,7 +32,7 @@ export const targetSaysNo = story({
       id: 'deadlock',
       on: { kind: 'target.refused', nth: 1 },
       caption:
-        'MySQL rolls a transaction back with a deadlock. The sink sends it again after 0.5 s, and the changefeed stays normal.',
+        'MySQL rolls a transaction back with a deadlock. The sink sends it again after a random wait, and the changefeed stays normal.',
     },
     {
       id: 'denied',

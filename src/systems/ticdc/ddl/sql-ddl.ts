@@ -11,6 +11,7 @@ import { isIgnorable } from '../../sql-server/msg.ts';
 import type { ExecuteDdl, ExecuteTxnResponse, ShowDdlJobs } from '../../sql-server/msg.ts';
 import { requestNumber } from '../capture-context.ts';
 import type { CaptureContext } from '../capture-context.ts';
+import { DATABASE_BACKOFF } from '../sinks/backoff.ts';
 import { ServerRequest } from '../sinks/request.ts';
 import { DRIFT_US } from '../sinks/sql/index.ts';
 
@@ -119,7 +120,7 @@ export class SqlDdl {
     const { server, writeTimeoutUs } = this.target;
     this.atUs = context.ctx.monotonicUs();
     this.request = new ServerRequest(server, {
-      ...{ tries: 'sink.ddl-tries', backoffUs: 500_000, backoffMaxUs: 60 * US_PER_S, statement: 'ddl' },
+      ...{ tries: 'sink.ddl-tries', backoff: DATABASE_BACKOFF, statement: 'ddl' },
       timeoutUs: timesOut ? writeTimeoutUs + DRIFT_US : Infinity,
     });
     this.request.send(message, context);

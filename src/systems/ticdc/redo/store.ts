@@ -6,8 +6,7 @@ export const REQUEST_BYTES = 200;
 export function storeRequest(tries: Patience['tries'] = 'redo.tries'): ServerRequest {
   return new ServerRequest(REDO_STORE, {
     tries,
-    backoffUs: 100_000,
-    backoffMaxUs: 1_000_000,
+    backoff: { baseMs: 100, capMs: 1_000 },
     timeoutUs: 10_000_000,
   });
 }

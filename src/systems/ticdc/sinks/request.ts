@@ -5,16 +5,16 @@ import type { SinkError } from '../../../model/words/servers.ts';
 import type { Context, Message } from '../../../sim/actor.ts';
 import { requestNumber } from '../capture-context.ts';
 import type { CaptureContext } from '../capture-context.ts';
+import { backoffUs } from './backoff.ts';
+import type { Backoff } from './backoff.ts';
 import { isRetried } from './errors.ts';
 import type { ServerError, Statement } from './errors.ts';
+import { rollBack } from './sql/transaction.ts';
 
 /** How long a server may be away before the changefeed is told. */
 export interface Patience {
   readonly tries: LimitId | number;
-  /** Between two tries. */
-  readonly backoffUs: number;
-  /** The wait doubles with each try, up to this. */
-  readonly backoffMaxUs: number;
+  readonly backoff: Backoff;
   readonly timeoutUs: number;
   /** For a database. Each try has a connection of its own, so the answer to an earlier one is lost. */
   readonly statement?: Statement;
@@ -23,8 +23,7 @@ export interface Patience {
 /** sarama: Producer.Retry, as TiCDC sets it. */
 const PRODUCER: Patience = {
   tries: 'sink.tries',
-  backoffUs: 100_000,
-  backoffMaxUs: 100_000,
+  backoff: { baseMs: 100, capMs: 100 },
   timeoutUs: 10_000_000,
 };
 
@@ -43,13 +42,13 @@ interface Asked {
   readonly steps: Steps;
   /** The index of the step that was sent last. */
   readonly step: number;
-  /** The id of this try. */
-  readonly id: number;
+  /** The id of this try; null once its answer can no longer arrive. */
+  readonly id: number | null;
   readonly tries: number;
   readonly triesMax: number;
   /** When it was sent; when it may be sent again, once it is broken. */
   readonly atUs: number;
-  /** This try is over: its connection broke, or the server refused it. */
+  /** This try is over: its connection broke, it timed out, or the server refused it. */
   readonly broken: boolean;
   readonly error?: ServerError;
   /** What the server answered to the try before. */
@@ -155,38 +154,22 @@ export class ServerRequest {
     return isAnswer;
   }
 
-  disconnected(peer: ProcessId, context: CaptureContext): void {
-    if (peer === this.server && this.asked !== null) this.backOff(this.asked, context);
+  /** Other requests to the server fail too, which must not prolong a wait that has begun. */
+  disconnected(peer: ProcessId, { ctx }: CaptureContext): void {
+    if (peer === this.server && this.asked?.broken === false) this.backOff(this.asked, ctx);
   }
 
-  /** Tries again when it is time; false when there were enough tries, or after an error that is not retried. */
+  /** Tries again when it is time; false as soon as the last try has failed, or after an error that is not retried. */
   tick(context: CaptureContext): boolean {
     const { ctx } = context;
     const { asked } = this;
     if (asked === null) return true;
-    const { statement, timeoutUs } = this.patience;
-    const { steps, triesMax } = asked;
-    if (this.refusal !== null) return this.giveUp(asked, ctx);
-    if (asked.error !== undefined && !asked.broken) {
-      this.backOff(asked, context);
-      return true;
-    }
+    const { broken, error, atUs } = asked;
     const nowUs = ctx.monotonicUs();
-    if (nowUs < asked.atUs + (asked.broken ? 0 : timeoutUs)) return true;
-    if (asked.tries === triesMax) return this.giveUp(asked, ctx);
-    const message = statement === undefined ? steps[0] : { ...steps[0], id: requestNumber(context) };
-    ctx.sometimes('sink.unanswered-request-repeated', asked.error === undefined);
-    this.asked = {
-      steps,
-      step: 0,
-      id: message.id,
-      tries: asked.tries + 1,
-      triesMax,
-      atUs: nowUs,
-      broken: false,
-      formerError: asked.error,
-    };
-    ctx.send(this.server, message);
+    if (!broken && error === undefined && nowUs < atUs + this.patience.timeoutUs) return true;
+    if (asked.tries === asked.triesMax || this.refusal !== null) return this.giveUp(asked, ctx);
+    if (!broken) this.backOff(error === undefined ? this.timedOut(asked, ctx) : asked, ctx);
+    else if (nowUs >= atUs) this.sendAgain(asked, context);
     return true;
   }
 
@@ -202,10 +185,34 @@ export class ServerRequest {
     return false;
   }
 
-  private backOff(asked: Asked, { ctx }: CaptureContext): void {
-    const { backoffUs, backoffMaxUs } = this.patience;
-    let waitUs = backoffUs;
-    for (let i = 1; i < asked.tries && waitUs < backoffMaxUs; i++) waitUs *= 2;
-    this.asked = { ...asked, broken: true, atUs: ctx.monotonicUs() + Math.min(waitUs, backoffMaxUs) };
+  /** A database's driver closes the connection, so the try holds no row locks during the backoff. */
+  private timedOut(asked: Asked, ctx: Context): Asked {
+    if (this.patience.statement === undefined) return asked;
+    rollBack(this, ctx);
+    return { ...asked, id: null };
+  }
+
+  private backOff(asked: Asked, ctx: Context): void {
+    const { tries, triesMax } = asked;
+    const waitUs = tries === triesMax ? 0 : backoffUs(this.patience.backoff, tries, ctx.rng('sink-backoff'));
+    this.asked = { ...asked, broken: true, atUs: ctx.monotonicUs() + waitUs };
+  }
+
+  private sendAgain({ steps, tries, triesMax, error }: Asked, context: CaptureContext): void {
+    const { ctx } = context;
+    const message =
+      this.patience.statement === undefined ? steps[0] : { ...steps[0], id: requestNumber(context) };
+    ctx.sometimes('sink.unanswered-request-repeated', error === undefined);
+    this.asked = {
+      steps,
+      step: 0,
+      id: message.id,
+      tries: tries + 1,
+      triesMax,
+      atUs: ctx.monotonicUs(),
+      broken: false,
+      formerError: error,
+    };
+    ctx.send(this.server, message);
   }
 }

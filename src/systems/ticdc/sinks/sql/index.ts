@@ -17,6 +17,7 @@ import { requestNumber } from '../../capture-context.ts';
 import type { CaptureContext } from '../../capture-context.ts';
 import type { MountedRow } from '../../ddl/mounter.ts';
 import { rowBytes } from '../../row-bytes.ts';
+import { DATABASE_BACKOFF } from '../backoff.ts';
 import { ServerRequest } from '../request.ts';
 import type { SpanScope, SpanSink } from '../span-sink.ts';
 import { R_CKPT_AFTER_FLUSH } from '../tikv/raw-sink.ts';
@@ -27,10 +28,9 @@ import { rollBack, transactionSteps } from './transaction.ts';
 /** What the network may take on top of the time that the database is given. */
 export const DRIFT_US = 5_000_000;
 
-/** tiflow: pkg/sink/mysql/config.go (BackoffBaseDelay) */
 export function databaseRequest({ server, writeTimeoutUs }: SqlTarget): ServerRequest {
   return new ServerRequest(server, {
-    ...{ tries: 'sink.sql-tries', backoffUs: 500_000, backoffMaxUs: 60_000_000, statement: 'dml' },
+    ...{ tries: 'sink.sql-tries', backoff: DATABASE_BACKOFF, statement: 'dml' },
     timeoutUs: writeTimeoutUs + DRIFT_US,
   });
 }

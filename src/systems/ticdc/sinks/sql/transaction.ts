@@ -25,7 +25,7 @@ export function transactionSteps(
   ];
 }
 
-/** A writer that gives up between its statements and COMMIT must release their locks. Before that it has none, and after it is too late. */
+/** A writer that gives up between its statements and COMMIT must release their locks in MySQL. Before that it has none, and after it is too late. */
 export function rollBack({ server, unansweredStep }: ServerRequest, ctx: Context): void {
   if (unansweredStep?.kind !== 'sql.execute') return;
   const { id, txn } = unansweredStep as ExecuteTxn;

@@ -14,13 +14,13 @@ export const TARGETS = {
     },
   },
   'target-says-no': {
-    english: '1fd11bf1',
+    english: '11f51408',
     title: '下游数据库报错',
     shows:
       '死锁会自动重试，不影响同步。DDL 因权限不足被拒绝时，changefeed 先进入 warning，最终失败。授权后手动恢复即可，不会丢数据。',
     beats: {
       start: '两张表正在同步到 MySQL。',
-      deadlock: 'MySQL 因死锁回滚了一个事务。sink 在 0.5 秒后重试，changefeed 状态保持正常。',
+      deadlock: 'MySQL 因死锁回滚了一个事务。sink 随机等待一段时间后重试，changefeed 状态保持正常。',
       denied:
         'MySQL 拒绝执行 ADD COLUMN。changefeed 进入 warning，owner 不断重试。流水表等待，账户表照常同步。',
       failed: 'checkpoint 停滞过久，changefeed 失败。这里的时限是 8 秒，生产环境为 30 分钟。',
