@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { must } from '../base/assert.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { TraceRecord } from '../model/trace.ts';
 import { engineOf, storyOf } from './testing.ts';
@@ -129,8 +130,7 @@ const MATRIX: readonly Row[] = [
     silentUs: [0, 3 * ROUND_TRIP + 20 * MS],
   },
   {
-    event:
-      'the disk of the agent stands still, and it passes on only what is on it: a heartbeat shows the gap',
+    event: 'the disk of the agent stands still, and it passes on only what is on it: a tick shows the gap',
     scenario: withSettings(CALM, { relayAfter: 'fsync' }),
     commands: [{ at: FAULT, do: 'fault', id: 'f', fault: 'stall-disk', with: { process: 'store-3' } }],
     store: 4,
@@ -214,6 +214,33 @@ describe('when one copy serves a zone and', () => {
       const sum = behind.reduce((total, us) => total + us, 0);
       expect(sum).toBeGreaterThanOrEqual(least);
       expect(sum).toBeLessThanOrEqual(most);
+    },
+  );
+});
+
+describe('without a fault, no target is thought to have missed', () => {
+  const modes = ['broadcast', 'ranges', 'forward', 'pull'] as const;
+  const rows = [
+    ...modes.map(
+      (mode) => ({ mode, relayAfter: 'fsync', leaderLeaseUs: config.raft.leaderLeaseUs }) as const,
+    ),
+    // Every read then sends a heartbeat.
+    { mode: 'broadcast', relayAfter: 'append', leaderLeaseUs: 0 } as const,
+  ];
+
+  it.each(rows)(
+    '$mode after $relayAfter, with a lease of $leaderLeaseUs µs',
+    ({ leaderLeaseUs, ...settings }) => {
+      const scenario = withSettings(LEARNERS, settings);
+      // Many heartbeats in a short run, and a disk that is slower than a round trip.
+      const raft = { ...config.raft, tickUs: 20 * MS, leaderLeaseUs: Math.min(leaderLeaseUs, 180 * MS) };
+      const disk = { ...config.disk, fsyncUs: 2 * MS };
+      const workload = scenario.workload.map((each) => ({ ...each, readPercent: 50, thinkUs: 5 * MS }));
+      const engine = engineOf({ ...scenario, config: { ...scenario.config, raft, disk }, workload }, false);
+      engine.advance(S);
+      const { relayed, fallbacks } = must(engine.report().replication, 'the traffic');
+      expect(relayed).toBeGreaterThan(100);
+      expect(fallbacks['missed']).toBeUndefined();
     },
   );
 });

@@ -178,7 +178,7 @@ function onHeartbeatResponse(r: Raft, m: Message, pr: Progress): void {
   if (m.commit > pr.committed) pr.committed = m.commit;
   // With a full window this append is empty. If the follower accepts it the window is freed, and if not, probing begins.
   if (pr.match < r.log.lastIndex || pr.state === 'probe') {
-    if (pr.relay === null || !askTarget(r, m.from, pr)) catchUp(r, m.from);
+    if (!askTarget(r, pr, m.context)) catchUp(r, m.from);
   }
   onReadAck(r, m);
 }

@@ -16,8 +16,14 @@ export interface RelayProgress {
   readonly askedAt: number;
   /** Heard from between the last quorum check and the one before. */
   readonly heardBefore: boolean;
-  /** Last index sent to it, by whatever way, when the last heartbeat left. */
+  /** Last index sent to it, by whatever way, when the last heartbeat left that served no read. */
   readonly sentAtBeat: number;
+  /** The same at the leader's last tick. */
+  readonly sentAtTick: number;
+  /** The same at the tick before: an agent has had a whole tick to pass that on. */
+  readonly overdue: number;
+  /** The index that the last follow-up asked it for; −1 before. */
+  readonly followedUp: number;
 }
 
 /**

@@ -4,6 +4,7 @@ import { Rng } from '../base/rng.ts';
 import type { RuleId } from './config.ts';
 import type { AgentPolicy, RelayMode, RelaySettings } from './relay.ts';
 import { TestCluster } from './testkit.ts';
+import type { Message } from './types.ts';
 
 const RELAY: RelaySettings = {
   mode: 'broadcast',
@@ -72,6 +73,54 @@ describe('without faults', () => {
       expect(broadcasts).toBeGreaterThan(20);
     },
   );
+});
+
+describe('a follow-up', () => {
+  /** Peer 3 is the agent of 4 and 5. What it relays of one entry is held back. */
+  function withHeldRelay(after: RelaySettings['after']) {
+    const cluster = clusterOf({ ...RELAY, after });
+    cluster.node(1).setSkipBcastCommit(true);
+    const held: Message[] = [];
+    cluster.lose = (m) => m.type === 'MsgApp' && [4, 5].includes(m.to) && held.push(m) > 0;
+    cluster.propose(1, 'held');
+    cluster.heal();
+    const tick = (): void => {
+      cluster.tick(1, 1);
+      cluster.settle();
+    };
+    return { cluster, held, tick, whyDirect: () => cluster.node(1).whyDirect(4) };
+  }
+
+  it('finds a miss at the next heartbeat where agents relay at once', () => {
+    const { tick, whyDirect } = withHeldRelay('append');
+    tick();
+    expect(whyDirect()).toBe('missed');
+  });
+
+  it('leaves an agent a whole tick for its fsync, and no more', () => {
+    const { tick, whyDirect } = withHeldRelay('fsync');
+    tick();
+    expect(whyDirect()).toBeNull();
+    tick();
+    expect(whyDirect()).toBe('missed');
+  });
+
+  it('finds no miss when the relay arrives after the answer to a heartbeat', () => {
+    const { cluster, held, tick, whyDirect } = withHeldRelay('fsync');
+    tick();
+    cluster.queue.push(...held);
+    tick();
+    expect(whyDirect()).toBeNull();
+    expect(cluster.logOf(4)).toEqual(cluster.logOf(1));
+  });
+
+  it('does not trust the answer to a heartbeat for a read, which may be older than the entry', () => {
+    const { cluster, whyDirect } = withHeldRelay('append');
+    cluster.node(1).readIndex('read');
+    cluster.settle();
+    expect(cluster.reads[0]).toHaveLength(1);
+    expect(whyDirect()).toBeNull();
+  });
 });
 
 describe('relay-term', () => {

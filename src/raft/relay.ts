@@ -105,7 +105,8 @@ export function isHeard(pr: Progress): boolean {
 }
 
 const NOTHING_YET: RelayProgress = {
-  ...{ agent: 0, serves: false, missed: false, askedAt: -1, heardBefore: false, sentAtBeat: 0 },
+  ...{ agent: 0, serves: false, missed: false, askedAt: -1, heardBefore: false },
+  ...{ sentAtBeat: 0, sentAtTick: 0, overdue: 0, followedUp: -1 },
 };
 
 /** Adds to what is known of a peer where agents relay. */
@@ -118,9 +119,22 @@ export function noteCheck(pr: Progress): void {
   note(pr, { heardBefore: pr.recentActive, missed: false });
 }
 
-/** A heartbeat leaves: its answer is followed up for what was sent by now. */
+/** A heartbeat that serves no read leaves: its answer is followed up for what was sent by now. */
 export function noteBeat(pr: Progress): void {
   note(pr, { sentAtBeat: pr.next - 1 });
+}
+
+/**
+ * A leader's tick: what was sent by the tick before is overdue. An agent that relays after its fsync may need longer than any round
+ * trip, so only this clock tells its delay from a loss. The leader then asks at once, without waiting for a heartbeat.
+ */
+export function tickTargets(r: Raft, settings: RelaySettings): void {
+  for (const pr of r.trk.progress) {
+    if (pr.relay === null) continue;
+    const overdue = pr.relay.sentAtTick;
+    note(pr, { overdue, sentAtTick: pr.next - 1 });
+    if (settings.after === 'fsync') followUp(r, pr, overdue);
+  }
 }
 
 /** Of the appends queued from position `from` on, those to one other zone become one message to an agent there. */
@@ -272,28 +286,35 @@ function broadcastOf(r: Raft, carrier: Message, targets: readonly Message[], mod
 }
 
 /**
- * A target answered a heartbeat. What an agent was given for it before that heartbeat must have arrived by now; what it was
- * given since may still be under way, and an append that asks for it would overtake it and be refused. True when that is all
- * there is to ask.
+ * A target answered the heartbeat with `context`. An append that asks for entries still under way would overtake them and be refused.
+ * An agent that relays at once has had a round trip for what was sent before that heartbeat. Heartbeats for reads overlap, so their
+ * answers prove no such thing. True when that is all there is to ask.
  */
-export function askTarget(r: Raft, id: PeerId, pr: Progress): boolean {
-  if (pr.relay === null || !hasAgent(pr) || pr.state !== 'replicate') return false;
-  const { sentAtBeat } = pr.relay;
-  if (pr.match >= sentAtBeat) return true;
-  const logTerm = r.log.termAt(sentAtBeat);
+export function askTarget(r: Raft, pr: Progress, context: string): boolean {
+  if (pr.relay === null) return false;
+  const hadTime = r.settings.relay?.after === 'append' && context === '';
+  return followUp(r, pr, hadTime ? pr.relay.sentAtBeat : pr.relay.overdue);
+}
+
+/** Asks a target for `index` with an empty append, unless it has acknowledged that. False when it must be served like any follower. */
+function followUp(r: Raft, pr: Progress, index: number): boolean {
+  if (!hasAgent(pr) || pr.state !== 'replicate') return false;
+  if (pr.match >= index) return true;
+  const logTerm = r.log.termAt(index);
   if (logTerm < 0) return false;
-  const m = r.draft('MsgApp', id);
+  const m = r.draft('MsgApp', pr.id);
   m.term = r.term;
-  m.index = sentAtBeat;
+  m.index = index;
   m.logTerm = logTerm;
   m.commit = r.log.committed;
   r.leave(m);
+  note(pr, { followedUp: index });
   return true;
 }
 
-/** A target refused the append after `index`: when a heartbeat led to that, it lacks what an agent had for it. */
+/** A target refused the append after `index`: if that was a follow-up, it lacks what an agent had for it. */
 export function noticeMiss(r: Raft, pr: Progress, index: number): void {
-  if (!hasAgent(pr) || index !== pr.relay?.sentAtBeat) return;
+  if (!hasAgent(pr) || index !== pr.relay?.followedUp) return;
   note(pr, { agent: 0, missed: r.settings.relay?.afterMiss === 'direct' });
 }
 

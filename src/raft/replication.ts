@@ -162,7 +162,7 @@ export function broadcastHeartbeat(r: Raft): void {
     m.context = context;
     r.leave(m);
     pr.sentCommit = m.commit;
-    if (r.settings.relay !== null) noteBeat(pr);
+    if (r.settings.relay !== null && context === '') noteBeat(pr);
   }
 }
 

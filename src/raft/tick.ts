@@ -1,6 +1,7 @@
 import type { Raft } from './core.ts';
 import { campaignKind, hup } from './election.ts';
 import { checkQuorum } from './leader.ts';
+import { tickTargets } from './relay.ts';
 import { broadcastHeartbeat } from './replication.ts';
 import { NONE } from './types.ts';
 
@@ -28,7 +29,9 @@ function tickLeader(r: Raft): void {
     // The target did not take over in time: accept proposals again.
     if (r.role === 'leader') r.leadTransferee = NONE;
   }
-  if (r.role !== 'leader' || r.heartbeatElapsed < r.settings.heartbeatTick) return;
+  if (r.role !== 'leader') return;
+  if (r.settings.relay !== null) tickTargets(r, r.settings.relay);
+  if (r.heartbeatElapsed < r.settings.heartbeatTick) return;
   r.heartbeatElapsed = 0;
   broadcastHeartbeat(r);
 }
