@@ -180,6 +180,8 @@ export interface PeerRow {
   readonly votesGranted: number;
   readonly votesRejected: number;
   readonly votesNeeded: number;
+  /** When its lease runs out unless it is renewed; 0 while it would answer no read alone. */
+  readonly leaseUntil: SimTime;
   /** Only with hybrid clocks: the largest timestamp of its Region that it knows, and where that came from. */
   readonly maxTs?: Ts;
   readonly maxTsFrom?: MaxTsOrigin;

@@ -17,6 +17,7 @@ const NUMBERS = [
   'votesGranted',
   'votesRejected',
   'votesNeeded',
+  'leaseUntil',
 ] as const satisfies readonly (keyof PeerRow)[];
 /** Words as their place in these lists, behind the numbers. */
 const ROLES: readonly PeerRow['role'][] = ['follower', 'pre-candidate', 'candidate', 'leader'];
@@ -69,6 +70,7 @@ export function readPeer(columns: Float64Array, at: number): PeerRow {
     votesGranted: number(10),
     votesRejected: number(11),
     votesNeeded: number(12),
+    leaseUntil: number(13),
     note: must(NOTES[number(NOTE)], 'note of a replica'),
   };
 }

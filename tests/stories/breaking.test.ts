@@ -100,6 +100,19 @@ describe('"Now break it"', () => {
     expect(overlapOf(timeline)?.to).toBeGreaterThan(damage.at);
   }, 60_000);
 
+  test('a lease ends on the timeline when its leader gives it up for a merge, and without the rule goes on', async () => {
+    const { halves, damage } = await bothOf('R-LEASE-SUSPECT-EARLY');
+    const { safe, broken } = must(halves, 'the pictures');
+    const [given, kept] = [safe, broken].map(({ cause }) => {
+      const { lanes } = must(cause.is === 'timeline' ? cause.timeline : null, 'the timeline');
+      return lanes.find(({ store }) => store === 1)?.timers ?? [];
+    });
+    // The merge begins at 2.2 s.
+    expect(given?.filter(({ to }) => to > 2_250_000)).toEqual([]);
+    expect(kept).toMatchObject([{ is: 'lease' }]);
+    expect(kept?.[0]?.to).toBeGreaterThan(damage.at);
+  });
+
   test('two leaders of one term are both on the timeline', async () => {
     const cause = await drawnFor('R-VOTE-AFTER-PERSIST');
     const { lanes } = must(cause.is === 'timeline' ? cause.timeline : null, 'the timeline');

@@ -208,6 +208,7 @@ function peerRows({ status, health }: ShownStore): readonly PeerRow[] {
     votesGranted: 0,
     votesRejected: 0,
     votesNeeded: 0,
+    leaseUntil: 0,
     note: '',
   }));
 }

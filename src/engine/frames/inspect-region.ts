@@ -89,7 +89,8 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
   }
   if (shown.note !== '') facts.push(fact('raft', 'now', shown.note));
   facts.push(...safeTsFacts(region, store, run));
-  if (detail !== null) facts.push(...detailFacts(detail), ...relayFacts(detail, run));
+  if (detail !== null)
+    facts.push(...detailFacts(detail, shown.role === 'leader'), ...relayFacts(detail, run));
   const actions = [
     offer(`lead Region ${region} from store ${store}`, { do: 'transferLeader', region, store }, run),
   ];
@@ -181,13 +182,14 @@ function voteFacts({ region, status }: PeerDetail): InspectionFact[] {
   });
 }
 
-function detailFacts(detail: PeerDetail): InspectionFact[] {
+/** `leads` comes from the frame: what a dead store had in memory still says that it leads. */
+function detailFacts(detail: PeerDetail, leads: boolean): InspectionFact[] {
   const facts = [
     fact('epoch', 'confVer', detail.region.epoch.confVer, 'RegionEpoch'),
     fact('epoch', 'version', detail.region.epoch.version, 'RegionEpoch'),
     fact('cdc', 'observed', yesOrNo(detail.observed), 'observe id'),
   ];
-  if (detail.status.role === 'leader') {
+  if (leads) {
     facts.push(
       fact(
         'leader',

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { SERVERS } from '../../model/servers.ts';
-import { engineOf, storyOf } from '../testing.ts';
+import type { Engine } from '../api.ts';
+import { engineOf, scripted, storyOf } from '../testing.ts';
 
 /** Between them, these stories have every kind of process, and send most kinds of message within so many events. */
 const STORIES = {
@@ -56,4 +57,18 @@ test('PD and a paused changefeed show the GC safe point, which stops at the chan
   expect(safePoints()).not.toContain(held);
   engine.advance(8_000_000);
   expect(safePoints()).toEqual([held, held]);
+});
+
+test('a leader shows no lease once it has given it up for a merge, or has died', () => {
+  const leaseOf = (engine: Engine) =>
+    engine.inspect('peer:1@1')?.facts.find(({ name }) => name === 'lease left')?.value;
+  const merging = engineOf(storyOf('lease-in-merge'), false);
+  merging.advance(2_100_000);
+  expect(leaseOf(merging)).toMatch(/^\d\.\d+ s$/);
+  merging.advance(2_300_000);
+  expect(leaseOf(merging)).toBe('none: reads ask the quorum');
+
+  const dead = scripted('lease-in-merge', 1, ['900ms kill process=store-1']);
+  expect(leaseOf(dead)).toBeUndefined();
+  expect(dead.frame().peers.find(({ region, store }) => region === 1 && store === 1)?.leaseUntil).toBe(0);
 });

@@ -12,6 +12,7 @@ import type { Status } from '../../raft/index.ts';
 import { blame } from './cdc/blame.ts';
 import type { CdcEndpoint } from './cdc/endpoint.ts';
 import type { Peer } from './raftstore/peer.ts';
+import { leaseLeftUs } from './raftstore/reads.ts';
 import { unappliedWrites } from './raftstore/propose.ts';
 import type { Store } from './raftstore/state.ts';
 import { decodeLock } from './txn-records.ts';
@@ -131,6 +132,7 @@ function peerStatus(s: Store, peer: Peer, nowUs: number): PeerRow {
     peer.initialized &&
     Math.min(peer.committed, peer.persisted) > peer.appliedIndex &&
     nowUs - peer.applyDueUs >= LONG_WAIT_US;
+  const leaseUs = leaseLeftUs(peer, nowUs);
   return {
     region: peer.region.id,
     store: s.storeId,
@@ -148,6 +150,7 @@ function peerStatus(s: Store, peer: Peer, nowUs: number): PeerRow {
     votesGranted: votes.filter((vote) => vote.granted).length,
     votesRejected: votes.filter((vote) => !vote.granted).length,
     votesNeeded: campaigning ? peer.region.peers.filter(isVoter).length : 0,
+    leaseUntil: leaseUs > 0 ? nowUs + leaseUs : 0,
     note: noteOf(s, peer, nowUs),
     ...(isApplyLate && { isApplyLate }),
     ...(s.timestamps.clock !== null && { maxTs: peer.maxTs, maxTsFrom: peer.maxTsFrom }),
@@ -233,7 +236,7 @@ export function peerDetail(
     status: peer.raft.status(),
     applied: peer.appliedIndex,
     persisted: peer.persisted,
-    leaseLeftUs: Math.max(0, peer.leaseUntilUs - nowUs),
+    leaseLeftUs: leaseLeftUs(peer, nowUs),
     synced: peer.sync.synced,
     merging: peer.mergeState?.target.id ?? 0,
     observed: peer.observeId !== 0,

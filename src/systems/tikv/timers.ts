@@ -6,6 +6,7 @@ import { lockOf } from './mvcc.ts';
 import { isStarting } from './raftstore/ballots.ts';
 import { isTicking } from './raftstore/hibernate.ts';
 import type { Peer } from './raftstore/peer.ts';
+import { leaseLeftUs } from './raftstore/reads.ts';
 import { INIT_TERM } from './raftstore/state.ts';
 import type { Store } from './raftstore/state.ts';
 import type { Lock } from './txn-records.ts';
@@ -26,7 +27,8 @@ export function storeTimers(s: Store, nowUs: number): TimerRow[] {
   for (const peer of s.peers.values()) {
     if (peer.asleep) continue;
     if (peer.isLeader) {
-      if (isLeaseAtRisk(s, peer, nowUs)) add('lease', peer, peer.leaseUntilUs - nowUs, leaderLeaseUs);
+      const leftUs = leaseLeftUs(peer, nowUs);
+      if (leftUs > 0 && isLeaseAtRisk(s, peer, nowUs)) add('lease', peer, leftUs, leaderLeaseUs);
       continue;
     }
     if (isTicking(peer) && missesLeader(s, peer, nowUs) && votes(peer))
@@ -55,7 +57,6 @@ export function electionLeftUs(s: Store, { raft, missedTicks }: Peer, nowUs: num
 
 /** A quiet leader renews its lease late, so the heartbeats tell earlier that no majority is left to renew it. */
 function isLeaseAtRisk(s: Store, peer: Peer, nowUs: number): boolean {
-  if (peer.leaseUntilUs <= nowUs) return false;
   if (peer.renewal !== null && nowUs - peer.renewal.startedUs >= LONG_WAIT_US) return true;
   const { heartbeatTicks, tickUs, leaderLeaseUs } = s.options.config.raft;
   const dueUs = nowUs - (heartbeatTicks + 1) * tickUs;

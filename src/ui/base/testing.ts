@@ -72,6 +72,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
       votesGranted: 0,
       votesRejected: 0,
       votesNeeded: 0,
+      leaseUntil: 0,
       note: '',
     })),
   );

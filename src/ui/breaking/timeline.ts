@@ -1,7 +1,7 @@
+import type { Frame } from '../../model/frame.ts';
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
-import type { TimerRow } from '../../model/waits.ts';
 import { operationsOn, readOf } from '../causes/receipt-reads.ts';
 import type { ReadAsked } from '../causes/receipt-reads.ts';
 import { storeIdOf } from '../base/server-name.ts';
@@ -54,11 +54,8 @@ export interface Timeline extends Stretch {
   readonly requests: readonly Request[];
 }
 
-/** The timers of a frame. */
-export interface Sample {
-  readonly at: SimTime;
-  readonly timers: readonly TimerRow[];
-}
+/** What a frame says of leases and of bans on voting. */
+export type Sample = Pick<Frame, 'at' | 'timers' | 'peers'>;
 
 export function lastElected(records: readonly TraceRecord[], before: SimTime, region: RegionId | null) {
   for (const { at, event } of records.toReversed())
@@ -111,7 +108,7 @@ export function timelineOf(
     .map((store) => ({
       store,
       states: clipped(statesOf(past, region, store)),
-      timers: clipped(timersOf(samples, region, store)),
+      timers: clipped([...leasesOf(samples, region, store), ...bansOf(samples, region, store)]),
       votes: past.flatMap(({ at, event }) => {
         if (event.kind !== 'raft.voted' || event.region !== region || event.store !== store) return [];
         const to = storeOfPeer.get(event.candidate) ?? store;
@@ -149,23 +146,32 @@ function statesOf(records: readonly TraceRecord[], region: RegionId, store: Stor
   return changes.map((change, i) => ({ ...change, to: changes[i + 1]?.from ?? Infinity }));
 }
 
-/** A frame lists a lease only once it has missed a renewal, which is when its end matters. */
-function timersOf(samples: readonly Sample[], region: RegionId, store: StoreId): Lane['timers'] {
+/** A leader may give its lease up at any moment, so a bar reaches past a sample only where the lease runs out before the next. */
+function leasesOf(samples: readonly Sample[], region: RegionId, store: StoreId): Lane['timers'] {
   const bars: Lane['timers'][number][] = [];
+  let open: SimTime | null = null;
+  for (const [i, { at, peers }] of samples.entries()) {
+    const until = peers.find((peer) => peer.region === region && peer.store === store)?.leaseUntil ?? 0;
+    if (until === 0) {
+      open = null;
+      continue;
+    }
+    if (open !== null) bars.pop();
+    open ??= at;
+    bars.push({ is: 'lease', from: open, to: until <= (samples[i + 1]?.at ?? at) ? until : at });
+  }
+  return bars;
+}
+
+function bansOf(samples: readonly Sample[], region: RegionId, store: StoreId): Lane['timers'] {
+  const bars = new Map<SimTime, Lane['timers'][number]>();
   for (const { at, timers } of samples)
     for (const { what, owner, region: of, leftUs, fullUs } of timers) {
-      if (
-        (what !== 'lease' && what !== 'vote-ban') ||
-        of !== region ||
-        storeIdOf(owner) !== store ||
-        leftUs <= 0
-      )
-        continue;
-      const known = bars.findIndex(({ is, to }) => is === what && to >= at);
-      const from = bars[known]?.from ?? Math.min(at, at + leftUs - fullUs);
-      bars[known < 0 ? bars.length : known] = { is: what, from, to: at + leftUs };
+      const to = at + leftUs;
+      if (what === 'vote-ban' && of === region && storeIdOf(owner) === store)
+        bars.set(to, { is: what, from: Math.min(at, to - fullUs), to });
     }
-  return bars;
+  return [...bars.values()];
 }
 
 function cutFrom(records: readonly TraceRecord[], store: StoreId): StoreId[] {

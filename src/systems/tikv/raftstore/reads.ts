@@ -6,19 +6,39 @@ import type { Peer, ReadContinuation } from './peer.ts';
 import type { Store } from './state.ts';
 
 /**
- * True when this leader may answer alone. After MsgTimeoutNow a read index does not suffice for that, even once the transfer is given
- * up: its answers may be older than the target's election, or the target may campaign only now. A later commit does, since a quorum
- * then has a longer log than the target had (TiKV `Lease::suspect`).
+ * For how long this peer may still answer reads alone; 0 when it may not. Reads, frames and the inspector all ask here, and it changes
+ * nothing.
+ *
+ * After MsgTimeoutNow a read index does not restore the lease, even once the transfer is given up: its answers may be older than the
+ * target's election, or the target may campaign only now. A later commit does, since a quorum then has a longer log than the target had
+ * (TiKV `Lease::suspect`).
  */
-export function leaseHolds(peer: Peer, ctx: Context): boolean {
-  return !peer.leaseSuspect && leaseAdmitsWrite(peer, ctx);
+export function leaseLeftUs(peer: Peer, nowUs: number): number {
+  return peer.leaseSuspect || !leaseRuns(peer, nowUs) ? 0 : peer.leaseUntilUs - nowUs;
 }
 
-/** It has applied its own term, and its lease has not run out. A suspect lease will do: the write must still commit in this term. */
-export function leaseAdmitsWrite(peer: Peer, ctx: Context): boolean {
+/** It leads, has applied its own term, is no source of a merge, and its lease has not run out. */
+function leaseRuns(peer: Peer, nowUs: number): boolean {
   if (!peer.isLeader || peer.appliedTerm !== peer.raft.term || peer.mergeState !== null) return false;
-  if (committedUnapplied(peer, 'merge')) return false;
-  return ctx.monotonicUs() < peer.leaseUntilUs;
+  return nowUs < peer.leaseUntilUs && !committedUnapplied(peer, 'merge');
+}
+
+/** A read has come: true when this leader may answer it alone. An observer asks `leaseLeftUs`. */
+export function leaseHolds(peer: Peer, ctx: Context): boolean {
+  forgetApplied(peer);
+  return leaseLeftUs(peer, ctx.monotonicUs()) > 0;
+}
+
+/** A write has come. A suspect lease will do: the write must still commit in this term. */
+export function leaseAdmitsWrite(peer: Peer, ctx: Context): boolean {
+  forgetApplied(peer);
+  return leaseRuns(peer, ctx.monotonicUs());
+}
+
+/** Drops the splits and merges that are applied here. Until then a quiet leader does not renew its lease. */
+export function forgetApplied(peer: Peer): void {
+  if (peer.suspects.length > 0)
+    peer.suspects = peer.suspects.filter(({ index }) => index > peer.appliedIndex);
 }
 
 /**
@@ -29,8 +49,9 @@ export function leaseAdmitsWrite(peer: Peer, ctx: Context): boolean {
  */
 export function committedUnapplied(peer: Peer, why: 'split' | 'merge'): boolean {
   if (peer.suspects.length === 0) return false;
-  peer.suspects = peer.suspects.filter(({ index }) => index > peer.appliedIndex);
-  return peer.suspects.some((each) => each.why === why && each.index <= peer.committed);
+  return peer.suspects.some(
+    (each) => each.why === why && each.index > peer.appliedIndex && each.index <= peer.committed,
+  );
 }
 
 /** A read that the lease lets this leader answer at once: traced before anybody can see the answer. */
@@ -66,6 +87,7 @@ export function renewInQuiet(s: Store, peer: Peer, ctx: Context): void {
 
 function extendLease(s: Store, peer: Peer, startedUs: number): void {
   const until = startedUs + s.options.config.raft.leaderLeaseUs;
+  forgetApplied(peer);
   // Whoever takes over may lead already, and need not have waited for this lease.
   if (committedUnapplied(peer, 'split') || peer.raft.leadTransferee !== 0) return;
   if (peer.isLeader && until > peer.leaseUntilUs) peer.leaseUntilUs = until;
