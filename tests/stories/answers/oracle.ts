@@ -1,4 +1,4 @@
-import type { TraceEvent, TraceKind, TraceRecord } from '../../../src/model/trace.ts';
+import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../../src/model/trace.ts';
 import type { Answer } from '../../../src/scenario/library/lessons/answer.ts';
 
 /** A run's plain trace up to `now`. */
@@ -15,7 +15,7 @@ export class Trace {
 
   all<Kind extends TraceKind>(...kinds: Kind[]) {
     const events = kinds.flatMap((kind) => this.byKind.get(kind) ?? []).sort((a, b) => a.seq - b.seq);
-    return events as (Extract<TraceEvent, { kind: Kind }> & { at: number; seq: number })[];
+    return events as (EventOf<Kind> & { at: number; seq: number })[];
   }
 
   /** Whether a process runs now, or ran just after the record `seq`. */
