@@ -14,7 +14,7 @@ import { traceForced } from './metadata.ts';
 import { heartbeatPd } from './pd-reports.ts';
 import type { Peer } from './peer.ts';
 import { proposeWrites } from './propose.ts';
-import { committedUnapplied, failReads, forgetApplied, onReadStates } from './reads.ts';
+import { committedUnapplied, failReads, onReadStates } from './reads.ts';
 import { maxTsFromLog } from './region-max-ts.ts';
 import { onPosting, readLog, tellZones } from './relaying.ts';
 import { makeWantedSnapshot, onSnapshotLeft } from './snapshot.ts';
@@ -171,7 +171,6 @@ function noticeCommit(s: Store, peer: Peer, ctx: Context): void {
 /** A quorum answered for everything up to the commit index: the lease counts from when that was proposed. */
 function renewLease(s: Store, peer: Peer): void {
   if (!peer.isLeader || !peer.raft.committedInTerm()) return;
-  forgetApplied(peer);
   const standing = committedUnapplied(peer, 'split') || peer.raft.isForced || peer.raft.leadTransferee !== 0;
   let done = 0;
   for (const mark of peer.leaseMarks) {

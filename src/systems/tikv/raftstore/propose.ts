@@ -11,6 +11,7 @@ import type { RegionError } from '../msg.ts';
 import { writeCommand } from './command.ts';
 import type { Command, PendingWrite, ProposalWork } from './command.ts';
 import type { Peer } from './peer.ts';
+import { unappliedSuspects } from './reads.ts';
 import type { Store } from './state.ts';
 import { traceTxn } from './trace-txn.ts';
 import { persistFirst } from './unpersisted.ts';
@@ -207,10 +208,10 @@ export function proposeAdmin(s: Store, peer: Peer, command: Command, ctx: Contex
   markLease(peer, index, ctx);
   commitEagerly(peer);
   if (command.type === 'prepare-merge') persistFirst(peer, index);
-  if (command.type === 'split') peer.suspects = [...peer.suspects, { index, why: 'split' }];
+  if (command.type === 'split') peer.suspects = [...unappliedSuspects(peer), { index, why: 'split' }];
   // Off, the lease goes on until the merge is applied here (tikv#8056).
   if (command.type === 'prepare-merge' && s.rules.leaseSuspectEarly)
-    peer.suspects = [...peer.suspects, { index, why: 'merge' }];
+    peer.suspects = [...unappliedSuspects(peer), { index, why: 'merge' }];
   s.touch(peer, ctx);
   return true;
 }

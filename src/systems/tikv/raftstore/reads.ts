@@ -23,22 +23,19 @@ function leaseRuns(peer: Peer, nowUs: number): boolean {
   return nowUs < peer.leaseUntilUs && !committedUnapplied(peer, 'merge');
 }
 
-/** A read has come: true when this leader may answer it alone. An observer asks `leaseLeftUs`. */
+/** True when this leader may answer a read alone. */
 export function leaseHolds(peer: Peer, ctx: Context): boolean {
-  forgetApplied(peer);
   return leaseLeftUs(peer, ctx.monotonicUs()) > 0;
 }
 
-/** A write has come. A suspect lease will do: the write must still commit in this term. */
+/** A suspect lease will do: the write must still commit in this term. */
 export function leaseAdmitsWrite(peer: Peer, ctx: Context): boolean {
-  forgetApplied(peer);
   return leaseRuns(peer, ctx.monotonicUs());
 }
 
-/** Drops the splits and merges that are applied here. Until then a quiet leader does not renew its lease. */
-export function forgetApplied(peer: Peer): void {
-  if (peer.suspects.length > 0)
-    peer.suspects = peer.suspects.filter(({ index }) => index > peer.appliedIndex);
+/** The splits and merges that this leader has proposed and not yet applied. */
+export function unappliedSuspects({ suspects, appliedIndex }: Peer): Peer['suspects'] {
+  return suspects.length === 0 ? suspects : suspects.filter(({ index }) => index > appliedIndex);
 }
 
 /**
@@ -48,7 +45,6 @@ export function forgetApplied(peer: Peer): void {
  * lease: this one lasts, and is not renewed.
  */
 export function committedUnapplied(peer: Peer, why: 'split' | 'merge'): boolean {
-  if (peer.suspects.length === 0) return false;
   return peer.suspects.some(
     (each) => each.why === why && each.index > peer.appliedIndex && each.index <= peer.committed,
   );
@@ -78,8 +74,8 @@ export function renewInQuiet(s: Store, peer: Peer, ctx: Context): void {
   if (neededUs < peer.leaseUntilUs || peer.mergeState !== null || !peer.raft.committedInTerm()) return;
   const covers = (atUs: number | undefined): boolean => atUs !== undefined && atUs + leaderLeaseUs > neededUs;
   if (covers(peer.renewal?.startedUs) || covers(peer.reads.at(-1)?.startedUs)) return;
-  if (covers(peer.leaseMarks.at(-1)?.atUs) || peer.raft.leadTransferee !== 0 || peer.suspects.length > 0)
-    return;
+  if (covers(peer.leaseMarks.at(-1)?.atUs) || peer.raft.leadTransferee !== 0) return;
+  if (unappliedSuspects(peer).length > 0) return;
   const context = `${s.nextId++}`;
   peer.renewal = { context, startedUs: nowUs };
   peer.raft.readIndex(context);
@@ -87,7 +83,6 @@ export function renewInQuiet(s: Store, peer: Peer, ctx: Context): void {
 
 function extendLease(s: Store, peer: Peer, startedUs: number): void {
   const until = startedUs + s.options.config.raft.leaderLeaseUs;
-  forgetApplied(peer);
   // Whoever takes over may lead already, and need not have waited for this lease.
   if (committedUnapplied(peer, 'split') || peer.raft.leadTransferee !== 0) return;
   if (peer.isLeader && until > peer.leaseUntilUs) peer.leaseUntilUs = until;
