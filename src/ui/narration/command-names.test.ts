@@ -12,12 +12,18 @@ test('a command is named as its button is', () => {
     { do: 'pause', process: 'capture-b' },
     { do: 'fault', id: 'cut', fault: 'partition-az', with: { az: 'east' } },
     { do: 'heal', id: 'cut' },
+    { do: 'fault', id: 'slow', fault: 'slow-disk', with: { process: 'store-2' } },
+    { do: 'heal', id: 'slow' },
+    { do: 'heal', id: 'unknown' },
     { do: 'slowView', view: 'rich', rowUs: 20 },
   ];
   expect(actions.map((action) => shortNamesOf(action, actions, { azs: [] }))).toEqual([
     ['Freeze capture B', 'Freeze'],
     ['Cut off east', 'Cut off'],
     ['Reconnect'],
+    ['Slow down store 2', 'Slow down'],
+    ['Speed up'],
+    ['Heal'],
     ['Restore speed'],
   ]);
 });

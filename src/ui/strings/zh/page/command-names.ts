@@ -85,6 +85,7 @@ export const commandNames: Pick<Strings, 'commandNames'> = {
       'lying-disk': '磁盘谎报',
       'target-error': '下游返回错误',
     },
+    healing: { reconnect: '恢复连接', speedUp: '恢复速度' },
     withObject: (verb, object) => {
       if (verb.endsWith('电')) return `${object} ${verb}`;
       return /^\w/.test(object) ? `${verb} ${object}` : verb + object;
