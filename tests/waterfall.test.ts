@@ -9,7 +9,7 @@ import type { TraceRecord } from '../src/model/trace.ts';
 import { durationOf } from '../src/model/waterfall.ts';
 import type { Waterfall, WriteId } from '../src/model/waterfall.ts';
 import { storyOf } from '../src/engine/testing.ts';
-import { sentenceOf, totalsOf } from '../src/ui/waterfall/words.ts';
+import { rowName, sentenceOf, totalsOf } from '../src/ui/waterfall/words.ts';
 import { partOf } from './matrix.ts';
 import { Meter } from '../src/engine/figures/meter.ts';
 import { Journal } from '../src/engine/journal/journal.ts';
@@ -116,6 +116,8 @@ test('a dead store is blamed until the election, and the retries are folded', ()
   );
   expect((write.obstacle?.us ?? 0) / ((elected?.at ?? 0) - write.at)).toBeCloseTo(1, 1);
   expect(write.retries).toBeGreaterThan(write.rows.length);
+  const [first, last] = [write.rows.at(0), write.rows.at(-1)].map((row) => rowName(must(row, 'a row')));
+  expect([first, last]).toEqual(['Attempt: connection lost', 'Apply and reply']);
 });
 
 test('a dead capture is not blamed', () => {
@@ -165,9 +167,11 @@ test('a conflict is shown at the prewrite, not at the rollback', () => {
     core.journal(S / 2, S).writes.find(({ isAborted }) => isAborted),
     'conflict',
   );
-  expect(replay(core, aborted)?.rows.filter(({ error }) => error !== null)).toMatchObject([
+  const { rows } = must(replay(core, aborted), 'waterfall');
+  expect(rows.filter(({ error }) => error !== null)).toMatchObject([
     { phase: 'prewrite', error: ['failure.error', 'WriteConflict'] },
   ]);
+  expect(rows.map(rowName)).toEqual(['Get a start ts', 'Read', 'Prewrite: WriteConflict', 'Roll back']);
 });
 
 test('a lock wait names its holder', () => {
