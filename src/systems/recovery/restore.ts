@@ -12,10 +12,11 @@ import type { BackupMeta, BackupRow, BrOptions, BrState } from './br.ts';
 import type { Reply } from './tool.ts';
 
 interface RestoreState extends BrState {
-  /** Files that were asked for; null before the backupmeta is there. */
+  /** How many files have been requested; null until the backupmeta has arrived. */
   readonly read: number | null;
-  /** Of the last of them, still to be written; and how many of these are on their way. */
+  /** The rows of the current file that are not written yet. */
   readonly rows: readonly BackupRow[];
+  /** How many of `rows` are in the request in flight. */
   readonly sent: number;
 }
 

@@ -38,61 +38,59 @@ const belowResolved = (region: number, resolved: Ts, ts: Ts): Order => ({
 });
 
 const ORDERS: readonly Case<Order | null>[] = [
-  when(['tso-monotonic.granted-again'], (says) => ({
+  when(['tso-monotonic.granted-again'], ([_id, _pd, _to, from, _before, last]) => ({
     labels: ['granted', 'next'],
-    reported: [says[5], says[3]],
+    reported: [last, from],
     kinds: ['tso.granted'],
     next: (event) => event.kind === 'tso.granted' && event.last,
   })),
-  when(['tso-window.bound-fell'], (says) => ({
+  when(['tso-window.bound-fell'], ([_id, _pd, savedMs, _before, beforeMs]) => ({
     labels: ['saved', 'next'],
-    reported: [says[4], says[2]],
+    reported: [beforeMs, savedMs],
     kinds: ['tso.window-saved'],
     next: (event) => event.kind === 'tso.window-saved' && event.savedMs,
     isPlain: true,
   })),
-  when(['causality.earlier'], (says) => ({
+  when(['causality.earlier'], ([_id, key, ts, _store, acknowledged]) => ({
     labels: ['stamped', 'nextWrite'],
-    reported: [says[4], says[2]],
+    reported: [acknowledged, ts],
     kinds: ['client.acked'],
     next: (event) =>
-      event.kind === 'client.acked' &&
-      event.key === says[1] &&
-      event.op !== 'get' &&
-      event.ts > 0 &&
-      event.ts,
+      event.kind === 'client.acked' && event.key === key && event.op !== 'get' && event.ts > 0 && event.ts,
   })),
-  when(['provider-order.went-back'], (says) => ({
+  when(['provider-order.went-back'], ([_id, store, ts, [_reason, floor]]) => ({
     labels: ['granted', 'nextWrite'],
-    reported: [says[3][1], says[2]],
+    reported: [floor, ts],
     kinds: ['raw.stamped'],
-    next: (event) => event.kind === 'raw.stamped' && event.store === says[1] && event.ts,
+    next: (event) => event.kind === 'raw.stamped' && event.store === store && event.ts,
   })),
-  when(['resolved-ts-safety.late-write'], (says) => belowResolved(says[1], says[6], says[3])),
-  when(['resolved-ts-safety.sent'], ([, region, , , ts, , state]) =>
+  when(['resolved-ts-safety.late-write'], ([_id, region, _key, ts, _store, _publisher, resolved]) =>
+    belowResolved(region, resolved, ts),
+  ),
+  when(['resolved-ts-safety.sent'], ([_id, region, _store, _key, ts, _request, state]) =>
     state[0] === 'subscription.resolved' ? belowResolved(region, state[1], ts) : null,
   ),
-  when(['sink-order.beyond-resolved'], (says) => ({
+  when(['sink-order.beyond-resolved'], ([_id, _capture, _key, ts, span, resolved]) => ({
     labels: ['resolved', 'copied'],
-    reported: [says[5], says[3]],
+    reported: [resolved, ts],
     kinds: ['puller.resolved', 'sink.wrote'],
-    bound: (event) => event.kind === 'puller.resolved' && event.span === says[4] && event.ts,
-    next: (event) => event.kind === 'sink.wrote' && event.span === says[4] && event.ts,
+    bound: (event) => event.kind === 'puller.resolved' && event.span === span && event.ts,
+    next: (event) => event.kind === 'sink.wrote' && event.span === span && event.ts,
     isLimit: true,
   })),
-  when(['owner-writes.went-back'], (says) => ({
+  when(['owner-writes.went-back'], ([_id, changefeed, before, checkpoint]) => ({
     labels: ['checkpoint', 'next'],
-    reported: [says[2], says[3]],
+    reported: [before, checkpoint],
     kinds: ['changefeed.persisted'],
     next: (event) =>
-      event.kind === 'changefeed.persisted' && event.changefeed === says[1] && event.checkpoint,
+      event.kind === 'changefeed.persisted' && event.changefeed === changefeed && event.checkpoint,
   })),
-  when(['sink-memory.over-quota'], (says) => ({
+  when(['sink-memory.over-quota'], ([_id, store, used, quota]) => ({
     labels: ['quota', 'used'],
-    reported: [says[3], says[2]],
+    reported: [quota, used],
     kinds: ['cdc.sink-memory'],
-    bound: () => says[3],
-    next: (event) => event.kind === 'cdc.sink-memory' && event.store === says[1] && event.used,
+    bound: () => quota,
+    next: (event) => event.kind === 'cdc.sink-memory' && event.store === store && event.used,
     isLimit: true,
     isPlain: true,
   })),

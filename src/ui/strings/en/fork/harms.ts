@@ -36,13 +36,13 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['resolved-ts-safety.late-write'],
-    ([, , key, ts, , , resolved]) =>
+    ([_id, _region, key, ts, _store, _publisher, resolved]) =>
       (n) =>
         `A write of ${n.key(key)} at ${n.ts(ts)} takes effect after the promise that none up to ${n.ts(resolved)} would`,
   ),
   when(
     ['resolved-ts-safety.sent'],
-    ([, , , key, ts, , state]) =>
+    ([_id, _region, _store, key, ts, _request, state]) =>
       (n) =>
         `${n.key(key)} of ${n.ts(ts)} is sent ${state[0] === 'subscription.resolved' ? `after the promise that nothing up to ${n.ts(state[1])} would be` : 'for a subscription that is not open'}`,
   ),
@@ -66,13 +66,13 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['snapshot-cut.not-sent'],
-    ([, , , , resolved, key, ts]) =>
+    ([_id, _region, _request, _store, resolved, key, ts]) =>
       (n) =>
         `The resolved ts is at ${n.ts(resolved)}, but ${n.key(key)} of ${n.ts(ts)} was never sent`,
   ),
   when(
     ['snapshot-cut.out-of-order'],
-    ([, , , , key, ts, skipped, skippedTs]) =>
+    ([_id, _region, _request, _store, key, ts, skipped, skippedTs]) =>
       (n) =>
         `${n.key(key)} of ${n.ts(ts)} is sent, but the earlier ${skipped} of ${n.ts(skippedTs)} was skipped`,
   ),
@@ -84,7 +84,7 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['downstream-equality.differs'],
-    ([, , , , , , [, key]]) =>
+    ([_id, _different, _keys, _missing, _stale, _extra, [, key]]) =>
       (n) =>
         `Replication has ended, and ${n.key(key)} differs between the two clusters`,
   ),
@@ -126,7 +126,7 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['bank-sum.other-sum'],
-    ([, , , , sum, , , right]) =>
+    ([_id, _client, _startTs, _accounts, sum, _before, _beforeTs, right]) =>
       () =>
         `The accounts add up to ${sum}, not ${right}`,
   ),
@@ -150,7 +150,7 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['election-safety.other-leader'],
-    ([, , store, , term, , elected]) =>
+    ([_id, _region, store, _follows, term, _electedPeer, elected]) =>
       () =>
         `Store ${store} follows another leader in term ${term} than store ${elected}, which was elected`,
   ),
@@ -198,7 +198,7 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['ddl-once.piled-up'],
-    ([, , verb, , , target, times]) =>
+    ([_id, _changefeed, verb, _table, _jobTs, target, times]) =>
       () =>
         `After a timeout, ${verb} is queued ${times} times in ${target}, which will run each`,
   ),

@@ -35,13 +35,13 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['resolved-ts-safety.late-write'],
-    ([, , key, ts, , , resolved]) =>
+    ([_id, _region, key, ts, _store, _publisher, resolved]) =>
       (n) =>
         `在承诺 ${n.ts(resolved)} 及之前不再有写入之后，${n.key(key)} 在 ${n.ts(ts)} 的写入生效了`,
   ),
   when(
     ['resolved-ts-safety.sent'],
-    ([, , , key, ts, , state]) =>
+    ([_id, _region, _store, key, ts, _request, state]) =>
       (n) =>
         `${n.key(key)} 在 ${n.ts(ts)} 的变更${state[0] === 'subscription.resolved' ? `在承诺 ${n.ts(state[1])} 及之前不再有变更之后才发出` : '被发给了一个未开启的订阅'}`,
   ),
@@ -65,13 +65,13 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['snapshot-cut.not-sent'],
-    ([, , , , resolved, key, ts]) =>
+    ([_id, _region, _request, _store, resolved, key, ts]) =>
       (n) =>
         `resolved ts 已到 ${n.ts(resolved)}，但 ${n.key(key)} 在 ${n.ts(ts)} 的变更从未发出`,
   ),
   when(
     ['snapshot-cut.out-of-order'],
-    ([, , , , key, ts, skipped, skippedTs]) =>
+    ([_id, _region, _request, _store, key, ts, skipped, skippedTs]) =>
       (n) =>
         `${n.key(key)} 在 ${n.ts(ts)} 的变更已发出，但更早的 ${skipped}（${n.ts(skippedTs)}）被跳过了`,
   ),
@@ -83,7 +83,7 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['downstream-equality.differs'],
-    ([, , , , , , [, key]]) =>
+    ([_id, _different, _keys, _missing, _stale, _extra, [, key]]) =>
       (n) =>
         `同步已经结束，而 ${n.key(key)} 在两个集群中不一致`,
   ),
@@ -125,7 +125,7 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['bank-sum.other-sum'],
-    ([, , , , sum, , , right]) =>
+    ([_id, _client, _startTs, _accounts, sum, _before, _beforeTs, right]) =>
       () =>
         `各账户之和为 ${sum}，而不是 ${right}`,
   ),
@@ -149,7 +149,7 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['election-safety.other-leader'],
-    ([, , store, , term, , elected]) =>
+    ([_id, _region, store, _follows, term, _electedPeer, elected]) =>
       () =>
         `Store ${store} 在 term ${term} 跟随的 leader 不是当选的 store ${elected}`,
   ),
@@ -197,7 +197,7 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['ddl-once.piled-up'],
-    ([, , verb, , , target, times]) =>
+    ([_id, _changefeed, verb, _table, _jobTs, target, times]) =>
       () =>
         `超时之后，${verb} 在 ${target} 中排队了 ${times} 次，每一次都会被执行`,
   ),
