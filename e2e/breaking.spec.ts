@@ -1,7 +1,10 @@
+import { must } from '../src/base/assert.ts';
+import { libraryDoc } from '../src/scenario/library/index.ts';
+import { encodeLink } from '../src/scenario/link/codec.ts';
 import { partOf } from '../tests/matrix.ts';
 import { axeOn } from './axe.ts';
 import { badLabels } from './labels.ts';
-import { expect, open, openAt, pause, test } from './helpers.ts';
+import { expect, open, openAt, pause, save, test } from './helpers.ts';
 
 const caption = '[data-view=breaking] [data-caption]';
 
@@ -141,3 +144,22 @@ for (const [width, height] of partOf([
       // A phone scrolls through the halves.
       if (width > 700) expect(await badLabels(page)).toEqual([]);
     });
+
+test('a value is no markup in the headline, in `sentence()` or in a saved picture', async ({ page }) => {
+  const value = '**v**[[a|b]]';
+  const story = must(libraryDoc('forgotten-lease'), 'the story');
+  const commands = story.commands.map((command) =>
+    command.do === 'put' && command.value === 'old' ? { ...command, value } : command,
+  );
+  const link = await encodeLink({ ...story, commands });
+  if (!link.ok) throw new Error(link.error);
+  await open(page, `${link.value}?break=R-NO-EARLY-VOTE`);
+  await expect(page.locator(`${caption} mark`)).toHaveText(['a read is stale'], { timeout: 30_000 });
+  expect(await page.evaluate(() => window.raftide.sentence())).toBe(
+    `Without the rule, a read is stale: it finds “${value}” and not “new”.`,
+  );
+  await page.getByRole('button', { name: /^Share/ }).click();
+  const svg = (await save(page, 'Save Story as SVG')).toString();
+  expect(svg).toContain(`it finds “${value}”`);
+  expect(svg).not.toMatch(/[\ufdd0-\ufdef]/);
+});

@@ -157,6 +157,21 @@ export function workerStarts(facts) {
   return found;
 }
 
+/**
+ * Without the tag of `ui/strings/marked.ts`, the page would show a sentence's brackets.
+ *
+ * @param {ModuleFacts} facts
+ */
+export function untaggedMarks(facts) {
+  return facts.nodes.flatMap((node) => {
+    const isUntagged = node.type === 'TemplateElement' && node.parent?.role !== 'quasi';
+    const text = isUntagged ? /** @type {{ raw: string }} */ (node.value).raw : node.value;
+    return typeof text === 'string' && text.includes('[[')
+      ? [{ line: facts.lineAt(node.start), what: '[[ outside a template with the tag `marked`' }]
+      : [];
+  });
+}
+
 /** Where a run is only shown. */
 const PRINTERS = ['src/ui/', 'src/app/', 'src/cli/'];
 /** They place single writes and checkpoints in a picture, or decide how much of the past it needs. */

@@ -1,5 +1,5 @@
 import path from 'node:path';
-import { everywhere, inPureFolders, ownSums, workerStarts } from './bans.mjs';
+import { everywhere, inPureFolders, ownSums, untaggedMarks, workerStarts } from './bans.mjs';
 import { breachOfFile, breachOfPackage, isTest, folderOf, workerStarters } from './import-rules.mjs';
 import { readModule } from './module-facts.mjs';
 
@@ -23,6 +23,7 @@ export function checkSources(sources, exists) {
     };
     report(everywhere(facts));
     if (!isTest(file)) report(ownSums(file, facts));
+    if (!isTest(file) && file.startsWith('src/ui/')) report(untaggedMarks(facts));
     if (!isTest(file) && folderOf(file)?.pure === true) report(inPureFolders(facts));
     if (!isTest(file) && !workerStarters.some((folder) => file.startsWith(folder)))
       report(workerStarts(facts));

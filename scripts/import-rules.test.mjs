@@ -221,3 +221,11 @@ test.each(['(row) => row.heldBy', '({ heldBy }) => heldBy', "(says) => says[0] =
     expect(breachesIn({ 'src/engine/a.ts': source })).toEqual([]);
   },
 );
+
+test.each([
+  ["'It is [[|lost]].'", 1],
+  ['`[[|${String(1)}]]`', 1],
+  ['marked`[[|${String(1)}]]`', 0],
+])('a sentence with marks needs its tag: %s', (code, breaches) => {
+  expect(breachesIn({ 'src/ui/tide/a.ts': `export const words = ${code};` })).toHaveLength(breaches);
+});

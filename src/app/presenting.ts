@@ -7,7 +7,7 @@ import { LOOKS, type Look } from '../scenario/link/viewpoint.ts';
 import { applyTheme } from '../ui/state/page.ts';
 import type { Page } from '../ui/state/page.ts';
 import type { UiState } from '../ui/state/store.ts';
-import { plainOf } from '../ui/narration/markup.ts';
+import { plainOf, readCaption } from '../ui/narration/markup.ts';
 import { narrate } from '../ui/narration/narrate.ts';
 import { showView, toggleDock, VIEWS } from '../ui/state/tools.ts';
 import { say } from '../ui/strings/index.ts';
@@ -40,7 +40,7 @@ export async function show({ store, controller }: Page, wanted: Showing): Promis
     showEverything(store);
     showView(controller, pane);
   }
-  if (caption !== undefined) store.setState({ ownCaption: caption });
+  if (caption !== undefined) store.setState({ ownCaption: caption && readCaption(caption) });
   if (rate !== undefined) controller.setRate(rate);
   controller.refresh();
   return ok(true);

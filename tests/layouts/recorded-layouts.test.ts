@@ -61,6 +61,12 @@ describe('the page', () => {
     );
   });
 
+  test('quotes a layout’s title as it was typed', () => {
+    const { layout, ...column } = columnOf('three-zones');
+    const title = '**Mine** [[a|b]]';
+    expect(said({ ...column, preset: null, layout: { ...layout, title } })).toContain(title);
+  });
+
   test('claims nothing of a layout that has not been run, cannot be, or answers no write', () => {
     const own = columnOf('three-cities');
     const mute = {

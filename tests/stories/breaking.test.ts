@@ -8,6 +8,7 @@ import { PATHS } from '../../src/scenario/library/path-runs.ts';
 import { overlapOf } from '../../src/ui/breaking/timeline.ts';
 import { advanceTo, runBoth } from '../../src/ui/breaking/run-both.ts';
 import type { Both } from '../../src/ui/breaking/run-both.ts';
+import { piecesOf } from '../../src/ui/narration/markup.ts';
 import { damage as english } from '../../src/ui/strings/en/damage.ts';
 import { damage as chinese } from '../../src/ui/strings/zh/page/damage.ts';
 import { kindsFor } from '../../src/ui/subjects/kinds.ts';
@@ -77,7 +78,8 @@ describe('"Now break it"', () => {
       // Settings that belong to a fault of the real system break more than what the rule guards.
       if (rule.given === undefined) expect(halves?.alsoBroken ?? null).toBeNull();
       expectTrue(found);
-      for (const words of [english, chinese]) expect(words(found.damage.says)).toMatch(/\[\[\|[^\]]+\]\]/);
+      for (const words of [english, chinese])
+        expect(piecesOf(words(found.damage.says)).filter(({ marked }) => marked)).toHaveLength(1);
       expect(english(found.damage.says)).not.toContain('a guarantee is broken');
     },
     60_000,

@@ -72,7 +72,6 @@ function plainMessage(message: string): string {
     .replaceAll(/\w+:\/\/\S+|\S+@\S+/g, '…')
     .replaceAll(/\b(?:0x)?\d[\da-f.:-]*(?![g-z]{3})|\b[\da-f-]{16,}\b/gi, 'N')
     .replaceAll(/\s+/g, ' ')
-    .replaceAll('`', "'")
     .trim();
   return plain.length > MESSAGE_MAX || plain === '' ? `${plain.slice(0, MESSAGE_MAX)}…` : plain;
 }

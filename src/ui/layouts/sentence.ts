@@ -5,6 +5,7 @@ import type { FailureKind } from '../../scenario/layouts/failures.ts';
 import { copiesOf } from '../../scenario/layouts/layout.ts';
 import { runsOf } from '../../scenario/layouts/runs.ts';
 import { say } from '../strings/index.ts';
+import { marked } from '../strings/marked.ts';
 import type { Column } from './columns.ts';
 import { msOf, titleOf } from './words.ts';
 
@@ -33,11 +34,11 @@ export function sentenceOf(all: readonly Column[]): string {
       atRestOf(column.layout, column.known).violated.length > 0 ||
       cellsOf(column).some(({ violated }) => violated.length > 0),
   );
-  if (broken !== undefined) return words.violated(marked(titleOf(broken)));
+  if (broken !== undefined) return words.violated(stressed(titleOf(broken)));
   const waiting = columns.find(({ layout, known }) => runsOf(layout).some((run) => known[run] === undefined));
-  if (waiting !== undefined) return words.running(marked(titleOf(waiting)));
+  if (waiting !== undefined) return words.running(stressed(titleOf(waiting)));
   const mute = columns.find((column) => homeMs(column) === null);
-  if (mute !== undefined) return words.noWrites(marked(titleOf(mute)));
+  if (mute !== undefined) return words.noWrites(stressed(titleOf(mute)));
   for (const kind of BY_SIZE) {
     const needsPerson = (column: Column) => {
       const worst = worstOf(cellsOf(column).filter(({ failure }) => failure.kind === kind));
@@ -47,7 +48,7 @@ export function sentenceOf(all: readonly Column[]): string {
     const [best, other] = [fastestOf(over ?? []), fastestOf(not ?? [])];
     if (over !== undefined && best !== undefined && other !== undefined)
       return `${words.only(
-        over.map((column) => marked(titleOf(column))),
+        over.map((column) => stressed(titleOf(column))),
         words.failures[kind],
       )} ${priceOf(best, other)}`;
   }
@@ -62,25 +63,20 @@ function alike(columns: readonly Column[]): string {
   if (fast === slow) {
     const cells = cellsOf(fast);
     return words.alone(
-      marked(titleOf(fast)),
+      stressed(titleOf(fast)),
       cells.filter(({ remedy }) => remedy === null).length,
       cells.length,
     );
   }
-  if (!isSlower(slow, fast)) return words.same(marked(msOf(homeMs(fast))));
-  return words.differ(
-    marked(msOf(homeMs(slow))),
-    unmarked(titleOf(slow)),
-    msOf(homeMs(fast)),
-    unmarked(titleOf(fast)),
-  );
+  if (!isSlower(slow, fast)) return words.same(stressed(msOf(homeMs(fast))));
+  return words.differ(stressed(msOf(homeMs(slow))), titleOf(slow), msOf(homeMs(fast)), titleOf(fast));
 }
 
 function priceOf(best: Column, other: Column): string {
   const words = say.layouts.sentence;
-  if (isSlower(best, other)) return words.pays(marked(msOf(homeMs(best))), msOf(homeMs(other)));
+  if (isSlower(best, other)) return words.pays(stressed(msOf(homeMs(best))), msOf(homeMs(other)));
   const [own, others] = [copiesOf(best.layout), copiesOf(other.layout)];
-  return own > others ? words.copies(marked(String(own)), others) : words.free;
+  return own > others ? words.copies(stressed(String(own)), others) : words.free;
 }
 
 function homeMs({ layout, known }: Column): number | null {
@@ -95,11 +91,6 @@ function fastestOf(columns: readonly Column[]): Column | undefined {
   return columns.toSorted((a, b) => (homeMs(a) ?? 0) - (homeMs(b) ?? 0))[0];
 }
 
-/** A title is somebody's text, and must not end a mark. */
-function unmarked(words: string): string {
-  return words.replaceAll('[', '(').replaceAll(']', ')');
-}
-
-function marked(words: string): string {
-  return `[[|${unmarked(words)}]]`;
+function stressed(words: string): string {
+  return marked`[[|${words}]]`;
 }

@@ -1,6 +1,10 @@
 import type { EntityRef } from '../../model/inspection.ts';
+import { BOUNDARY, marked } from '../strings/marked.ts';
 
-/** A sentence marks what it is about, and the stage lights that up: `[[store:3|Store 3]] has died.` */
+/**
+ * A sentence marks what it is about, and the stage lights that up: `[[store:3|Store 3]] has died.`
+ * Several things may share their words: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word.
+ */
 export interface Piece {
   readonly words: string;
   /** Things that these words name; none for plain words. */
@@ -8,29 +12,16 @@ export interface Piece {
   readonly marked: boolean;
 }
 
-/** A zero-width word joiner. Between two brackets or asterisks, it keeps them from being read as markup. */
-const ESCAPE = '\u2060';
-
-/** Several things may share their words: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word, as does an author's `**lost**`. */
+/** Splits a sentence at the marks that the tag {@link marked} gave it. */
 export function piecesOf(text: string): readonly Piece[] {
   const pieces: Piece[] = [];
-  let end = 0;
-  for (const match of text.matchAll(/\[\[([^|\]]*)\|([^]+?)\]\](?!\])|\*\*(.+?)\*\*/g)) {
-    if (match.index > end) pieces.push({ words: text.slice(end, match.index), refs: [], marked: false });
-    pieces.push({
-      words: match[2] ?? match[3] ?? '',
-      refs: (match[1] ?? '').split(' ').filter((ref) => ref !== ''),
-      marked: true,
-    });
-    end = match.index + match[0].length;
+  let refs: EntityRef[] = [];
+  for (const part of `]${text}`.split(BOUNDARY)) {
+    const [sign, words] = [part.charAt(0), part.slice(1)];
+    if (sign === '[') refs = words.split(' ').filter((ref) => ref !== '');
+    else if (words !== '') pieces.push({ words, refs: sign === '|' ? refs : [], marked: sign === '|' });
   }
-  if (end < text.length) pieces.push({ words: text.slice(end), refs: [], marked: false });
-  return pieces.map((piece) => ({ ...piece, words: piece.words.replaceAll(ESCAPE, '') }));
-}
-
-/** A key, value or statement that somebody typed, with nothing in it read as markup. */
-export function verbatim(text: string): string {
-  return text.replaceAll(/([*[\]])(?=\1)/g, `$1${ESCAPE}`);
+  return pieces;
 }
 
 export function plainOf(text: string): string {
@@ -39,15 +30,24 @@ export function plainOf(text: string): string {
     .join('');
 }
 
-/** Binds a caption's `**phrase**` to what it points at. Without a phrase, it marks that thing's name, or else all names. */
-export function markCaption(words: string, points: EntityRef | undefined): string {
-  if (!/\*\*.+\*\*/.test(words)) return markNames(words, points);
-  return points === undefined ? words : words.replaceAll(/\*\*(.+?)\*\*/g, `[[${points}|$1]]`);
+/** A caption is the only text from outside with markup: `[[region:2|these words]]`, and a `**phrase**`, which names what it `points` at. */
+export function readCaption(caption: string, points: EntityRef = ''): string {
+  return caption.replaceAll(
+    /\[\[([^|\]]*)\|([^]+?)\]\](?!\])|\*\*(.+?)\*\*/g,
+    (_, refs?: string, words?: string, phrase?: string) =>
+      marked`[[${refs ?? points}|${words ?? phrase ?? ''}]]`,
+  );
+}
+
+/** Reads a caption. Without a `**phrase**`, it marks the name of what the caption points at, or else all names. */
+export function markCaption(caption: string, points: EntityRef | undefined): string {
+  const words = readCaption(caption, points);
+  return /\*\*.+\*\*/.test(caption) ? words : markNames(words, points);
 }
 
 /** Marks the stores, Regions and captures that a plain text names. Their names are the same in every language of the page. */
 export function markNames(words: string, only?: EntityRef): string {
-  const mark = (ref: EntityRef, name: string) => ((only ?? ref) === ref ? `[[${ref}|${name}]]` : name);
+  const mark = (ref: EntityRef, name: string) => ((only ?? ref) === ref ? marked`[[${ref}|${name}]]` : name);
   return words.replaceAll(
     /(?<![\w-])(store|Region|capture) ?-?(\d+|[a-z])\b/gi,
     (name, kind: string, id: string) => {

@@ -1,6 +1,9 @@
+import type { ProcessId } from '../../model/ids.ts';
 import { withNodeNames } from '../base/cause-words.ts';
+import { storeIdOf } from '../base/server-name.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { say } from '../strings/index.ts';
+import { marked } from '../strings/marked.ts';
 import type { Evidence } from './evidence.ts';
 import { markNames } from './markup.ts';
 
@@ -14,7 +17,12 @@ export function named(words: string): string {
   );
 }
 
+export function processLink(process: ProcessId): string {
+  const store = storeIdOf(process);
+  return marked`[[${store === 0 ? `process:${process}` : `store:${store}`}|${say.story.process(process)}]]`;
+}
+
 export function zoneLink(zone: string, { frame }: Evidence): string {
   const row = frame.azs.find(({ id }) => id === zone) ?? { id: zone, name: zone };
-  return `[[az:${zone}|${say.story.inSentence(zoneName(row))}]]`;
+  return marked`[[az:${zone}|${say.story.inSentence(zoneName(row))}]]`;
 }

@@ -8,9 +8,8 @@ import { isSlow, nodeNumberOf } from './design-verbs/views.ts';
 import { expected, first, hasHappened, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 import { faultOpening, healOpening } from './fault-openings.ts';
-import { verbatim } from './markup.ts';
 import { messageOpening, messageSteps } from './message-steps.ts';
-import { named, zoneLink } from './names.ts';
+import { named, processLink, zoneLink } from './names.ts';
 import { aftermath } from './outage-steps.ts';
 import {
   membershipSteps,
@@ -21,7 +20,6 @@ import {
   transferOf,
   transferSteps,
 } from './region-steps.ts';
-import { storeIdOf } from '../base/server-name.ts';
 import { statementOpening, statementSteps } from './txn-steps.ts';
 import { joinSteps, moveOf, moveSteps } from './span-steps.ts';
 import { slowedTestWrite, writeReply } from './write-steps.ts';
@@ -55,11 +53,11 @@ const MEMBERSHIP = { opening: askedPd, steps: membershipSteps };
 
 /** An operation that was typed for a client. Its text is the visitor's, and is not searched for names. */
 const TYPED: Narration<unknown> = {
-  opening: (_, { words }) => actions().sent(verbatim(words)),
+  opening: (_, { words }) => actions().sent(words),
   steps: (_, evidence) => [expected(say.story.steps.answered, first(evidence, 'client.answered'))],
   reply(_, evidence) {
     const answered = first(evidence, 'client.answered');
-    return answered && { at: answered.at, words: say.story.answer(verbatim(tell(answered.answer))) };
+    return answered && { at: answered.at, words: say.story.answer(tell(answered.answer)) };
   },
 };
 
@@ -90,7 +88,7 @@ const TOOL: Narration<unknown> = {
 
 function signal(verb: 'killed' | 'froze'): Narration<{ readonly process: ProcessId }> {
   return {
-    opening: ({ process }) => actions()[verb](marked(process)),
+    opening: ({ process }) => actions()[verb](processLink(process)),
     steps: ({ process }, evidence) => stops(verb === 'killed' ? 'dies' : 'freezes', [process], evidence),
   };
 }
@@ -102,11 +100,6 @@ function stops(how: 'dies' | 'freezes', processes: readonly ProcessId[], evidenc
   const node = nodeNumberOf(only);
   const name = node === undefined ? say.story.process(only) : say.story.node(node);
   return [expected(say.story.steps[how](name), evidence), ...aftermath(evidence, processes)];
-}
-
-function marked(process: ProcessId): string {
-  const store = storeIdOf(process);
-  return `[[${store === 0 ? `process:${process}` : `store:${store}`}|${say.story.process(process)}]]`;
 }
 
 function inZone(zone: string, { frame }: Evidence): readonly ProcessId[] {
@@ -135,7 +128,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitRegion: {
     opening(action, evidence) {
       const isCut = hasHappened(splitOf(action, evidence).cut, evidence);
-      if (action.key !== undefined) return actions().splitAt(action.region, verbatim(action.key), isCut);
+      if (action.key !== undefined) return actions().splitAt(action.region, action.key, isCut);
       if (!isCut) return actions().askedToSplit(action.region);
       return actions().split(action.region, slowedTestWrite(evidence) !== undefined);
     },
@@ -185,7 +178,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   kill: signal('killed'),
   pause: signal('froze'),
   restart: {
-    opening: ({ process }) => actions().restarted(marked(process)),
+    opening: ({ process }) => actions().restarted(processLink(process)),
     steps: ({ process }, evidence) => [
       ...ifFound(
         say.story.steps.registers,
@@ -194,7 +187,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       ...aftermath(evidence),
     ],
   },
-  resume: { opening: ({ process }) => actions().thawed(marked(process)), steps: whatFollows },
+  resume: { opening: ({ process }) => actions().thawed(processLink(process)), steps: whatFollows },
   killAz: {
     opening: ({ az: zone }, evidence) => actions().cutPower(zoneLink(zone, evidence)),
     steps: ({ az: zone }, evidence) => aftermath(evidence, inZone(zone, evidence)),
@@ -243,7 +236,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
       const table = began && nameOfSpan(evidence.frame.tables?.catalogue, began.span);
       return actions()[hasHappened(done, evidence) ? 'movedSpan' : 'askedToMoveSpan'](
         table ?? null,
-        marked(action.to),
+        processLink(action.to),
       );
     },
     steps: moveSteps,
@@ -286,7 +279,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   restore: TOOL,
 
   sql: {
-    opening: ({ text }) => actions().sent(verbatim(text)),
+    opening: ({ text }) => actions().sent(text),
     steps: ({ text }, evidence) => [
       expected(say.story.steps.sent, evidence),
       expected(
@@ -299,7 +292,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
     reply({ text }, evidence) {
       const answered = first(evidence, 'stream.answered', (event) => event.text === text);
       if (answered === undefined) return undefined;
-      const words = verbatim(tell(answered.says));
+      const words = tell(answered.says);
       const isOneOfMany = evidence.frame.streams.length > 1;
       return {
         at: answered.at,
@@ -317,7 +310,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   },
   failUpload: CHOSEN,
   unregisterNode: {
-    opening: ({ process }) => actions().unregistered(marked(process)),
+    opening: ({ process }) => actions().unregistered(processLink(process)),
     steps: unregisterSteps,
   },
   failCommit: CHOSEN,

@@ -22,6 +22,7 @@ import { say, tell } from '../strings/index.ts';
 import { sideIdOf } from '../subjects/sides.ts';
 import { figureWords } from './figure-words.ts';
 import type { Contrast } from '../strings/en/trade-off.ts';
+import { marked } from '../strings/marked.ts';
 
 /** A trade-off as far as it is computed. */
 export interface Curves {
@@ -108,7 +109,7 @@ export function tellTradeOff(curves: Curves): string {
   const { plan, chosen } = curves;
   const words = say.tradeOff;
   const all = chosenPoints(curves);
-  const value = `[[|${valueWords(plan, chosen.value).replaceAll('[', '(').replaceAll(']', ')')}]]`;
+  const value = marked`[[|${valueWords(plan, chosen.value)}]]`;
   const opening = plan.dial
     ? words.dials[plan.dial].opening(value)
     : words.opening(nameOfSetting(plan), value);

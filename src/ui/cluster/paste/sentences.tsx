@@ -1,16 +1,15 @@
 import { english } from '../../../dump/words/index.ts';
 import type { Sentence, Words } from '../../../dump/words/index.ts';
-import { put } from '../../../model/words/statement.ts';
 import { useUi } from '../../state/context.ts';
 import { importedZh } from '../../strings/zh/dump/index.ts';
+import { splitAtCode } from './split-at-code.ts';
 
 export const useWords = (): Words => (useUi((state) => state.language) === 'zh' ? importedZh : english);
 
 /** Sentences in the language of the page, with what stands in backquotes set as code. */
 export function Sentences({ of, between }: { of: readonly Sentence[]; between?: string }) {
   const words = useWords();
-  const text = of.map((sentence) => put(sentence, words)).join(between ?? (words === importedZh ? '' : ' '));
-  return text.split('`').map((piece, i) =>
+  return splitAtCode(of, words, between ?? (words === importedZh ? '' : ' ')).map((piece, i) =>
     i % 2 === 0 ? (
       piece
     ) : (

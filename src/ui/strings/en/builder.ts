@@ -1,4 +1,5 @@
 import { counted } from './hunt.ts';
+import { marked } from '../marked.ts';
 
 export const builder = {
   builder: {
@@ -15,9 +16,9 @@ export const builder = {
     sentence: {
       whole: (cluster: string, load: string, changefeeds: string) => `${cluster}; ${load}; ${changefeeds}.`,
       cluster: (zones: number, farthest: string, regions: number) =>
-        `[[zones|${counted(zones, 'zone').replace(/^./, (first) => first.toUpperCase())}]]${farthest === '' ? '' : `, up to ${farthest} apart,`} ${zones === 1 ? 'holds' : 'hold'} [[data|${counted(regions, 'Region')}]]`,
+        marked`[[zones|${counted(zones, 'zone').replace(/^./, (first) => first.toUpperCase())}]]${farthest === '' ? '' : `, up to ${farthest} apart,`} ${zones === 1 ? 'holds' : 'hold'} [[data|${counted(regions, 'Region')}]]`,
       load: (threads: number, does: string) =>
-        `[[load|${counted(threads, 'thread')}]] ${threads === 1 ? does.replace(/^\w+/, '$&s') : does}`,
+        marked`[[load|${counted(threads, 'thread')}]] ${threads === 1 ? does.replace(/^\w+/, '$&s') : does}`,
       does: {
         none: '',
         mixed: 'use raw keys',
@@ -27,11 +28,11 @@ export const builder = {
         other: 'run the story’s load',
       },
       withReaders: (load: string, readers: number) =>
-        `${load} beside [[readers|${counted(readers, 'reader')}]]`,
-      idle: 'there is [[load|no load]]',
-      copied: (target: string) => `changes go to [[feeds|${target}]]`,
-      changefeeds: (count: number) => `[[feeds|${counted(count, 'changefeed')}]] copy the changes`,
-      uncopied: 'there is [[feeds|no changefeed]]',
+        marked`${load} beside [[readers|${counted(readers, 'reader')}]]`,
+      idle: marked`there is [[load|no load]]`,
+      copied: (target: string) => marked`changes go to [[feeds|${target}]]`,
+      changefeeds: (count: number) => marked`[[feeds|${counted(count, 'changefeed')}]] copy the changes`,
+      uncopied: marked`there is [[feeds|no changefeed]]`,
       targets: {
         tikv: 'a downstream cluster',
         kafka: 'Kafka',

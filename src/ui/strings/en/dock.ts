@@ -1,4 +1,5 @@
 import type { ToolId } from '../../../scenario/link/viewpoint.ts';
+import { marked } from '../marked.ts';
 
 /** The dock with its tools, the timers, and the wait for a moment. */
 export const dock = {
@@ -55,8 +56,8 @@ export const dock = {
     all: (settings: number) => `All ${settings} settings that differ from production`,
   },
   waiting: {
-    opening: (title: string, moment: string) => `Running [[|${title}]] up to ${moment}.`,
-    starting: (title: string) => `Starting [[|${title}]].`,
+    opening: (title: string, moment: string) => marked`Running [[|${title}]] up to ${moment}.`,
+    starting: (title: string) => marked`Starting [[|${title}]].`,
     seeking: (moment: string) => `Running on to ${moment}.`,
     of: (moment: string) => `of ${moment}`,
     progress: (moment: string) => `On the way to ${moment}`,

@@ -1,3 +1,5 @@
+import { marked } from '../marked.ts';
+
 const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine', 'ten'];
 export const counted = (count: number, noun: string): string =>
   `${NUMBERS[count] ?? count} ${noun}${count === 1 ? '' : 's'}`;
@@ -14,23 +16,23 @@ export const hunt = {
     known: 'The rule’s own story, which the hunt leaves out, is known to fail.',
     watch: 'Watch it fail',
     sentence: {
-      hunting: 'Trying random faults [[|until a run fails]].',
-      huntingDrawn: 'Trying random clusters, loads and faults [[|until a run fails]].',
-      huntingWithout: 'The rule is off. Trying one run after another [[|until a run fails]].',
-      nothing: (count: number) => `Nothing found in ${runs(count)}. [[|That proves nothing.]]`,
+      hunting: marked`Trying random faults [[|until a run fails]].`,
+      huntingDrawn: marked`Trying random clusters, loads and faults [[|until a run fails]].`,
+      huntingWithout: marked`The rule is off. Trying one run after another [[|until a run fails]].`,
+      nothing: (count: number) => marked`Nothing found in ${runs(count)}. [[|That proves nothing.]]`,
       stoppedAtOnce: 'Stopped before a run had finished.',
       stoppedAgain: 'Stopped before another run had finished.',
       nothingMore: (count: number) => `No further failure in ${runs(count)}.`,
       shrinking: (run: number, steps: number) =>
-        `Run ${run} fails after ${counted(steps, 'step')}. [[|How few will do?]]`,
-      failsUnchanged: 'The scenario fails as it is. [[|How few steps will do?]]',
+        marked`Run ${run} fails after ${counted(steps, 'step')}. [[|How few will do?]]`,
+      failsUnchanged: marked`The scenario fails as it is. [[|How few steps will do?]]`,
       enough: (steps: number): string =>
         steps === 0
           ? 'The load alone is enough.'
           : `${counted(steps, 'step').replace(/^./, (first) => first.toUpperCase())} ${steps === 1 ? 'is' : 'are'} enough.`,
-      inevitable: (moment: string, all: number) => `[[|From ${moment} on, all ${all} futures fail.]]`,
-      always: (all: number) => `[[|All ${all} futures fail from the start.]]`,
-      chance: '[[|Some futures escape until the last moment.]]',
+      inevitable: (moment: string, all: number) => marked`[[|From ${moment} on, all ${all} futures fail.]]`,
+      always: (all: number) => marked`[[|All ${all} futures fail from the start.]]`,
+      chance: marked`[[|Some futures escape until the last moment.]]`,
       both: (first: string, second: string) => `${first} ${second}`,
       broken: (why: string) => `The hunt could not go on: ${why}`,
     },

@@ -1,5 +1,6 @@
 import { size } from '../../../dump/words/figures.ts';
 import { count, longSpan, sentenceCase, tenths } from '../format.ts';
+import { marked } from '../marked.ts';
 
 const some = (amount: number, noun: string) => `${count(amount)} ${noun}${amount === 1 ? '' : 's'}`;
 const list = (items: readonly string[]) =>
@@ -25,7 +26,7 @@ export const imported = {
       after(
         cause,
         ': ',
-        `[[|${count(stopped)} of ${some(all, 'Region')} ${stopped === 1 ? 'is' : 'are'} unavailable]]${lost === 0 ? '' : `, ${lost === stopped ? '' : `${count(lost)} of them `}without a majority`}.`,
+        marked`[[|${count(stopped)} of ${some(all, 'Region')} ${stopped === 1 ? 'is' : 'are'} unavailable]]${lost === 0 ? '' : `, ${lost === stopped ? '' : `${count(lost)} of them `}without a majority`}.`,
       ),
     unharmed: (cause: string) => `${cause}, but every Region is available.`,
     recovered: (cause: string | null, peak: number, us: number) =>
@@ -36,12 +37,13 @@ export const imported = {
       ),
 
     emptying: (who: string, many: number, percent: number, replicas: number) =>
-      `[[|${sentenceCase(who)} ${are(many)} leaving]]: PD has ${percent === 0 ? `${some(replicas, 'replica')} to move` : `moved over ${percent} % of ${some(replicas, 'replica')}`}.`,
+      marked`[[|${sentenceCase(who)} ${are(many)} leaving]]: PD has ${percent === 0 ? `${some(replicas, 'replica')} to move` : `moved over ${percent} % of ${some(replicas, 'replica')}`}.`,
     emptied: (who: string, many: number, replicas: number, us: number) =>
-      `[[|${sentenceCase(who)} ${are(many)} empty]] at ${tenths(us)} of the run, which is not your clock: PD moved ${some(replicas, 'replica')}.`,
+      marked`[[|${sentenceCase(who)} ${are(many)} empty]] at ${tenths(us)} of the run, which is not your clock: PD moved ${some(replicas, 'replica')}.`,
     notEmptied: (who: string, left: number, all: number) =>
-      `The run ends with [[|${count(left)} of ${some(all, 'replica')}]] still on ${who}. Plan the change to see all of it.`,
-    stalledEmptying: (who: string, left: number) => `[[|Stalled]] with ${some(left, 'replica')} on ${who}.`,
+      marked`The run ends with [[|${count(left)} of ${some(all, 'replica')}]] still on ${who}. Plan the change to see all of it.`,
+    stalledEmptying: (who: string, left: number) =>
+      marked`[[|Stalled]] with ${some(left, 'replica')} on ${who}.`,
     because: (reason: string) => `${sentenceCase(reason)}.`,
 
     clock: (speedup: number) =>
@@ -52,14 +54,14 @@ export const imported = {
       if (replicas === 0) return 'The plan moves no replica.';
       return percent === 0
         ? `PD has ${some(replicas, 'replica')} to ${onlyRemoves ? 'remove' : 'move'}.`
-        : `PD has ${onlyRemoves ? 'removed' : 'moved'} [[|over ${percent} %]] of the plan’s ${some(replicas, 'replica')}.`;
+        : marked`PD has ${onlyRemoves ? 'removed' : 'moved'} [[|over ${percent} %]] of the plan’s ${some(replicas, 'replica')}.`;
     },
     restarting: (done: number, stores: number) =>
-      `The stores restart in turn: [[|${done} of ${stores}]] ${are(done)} back.`,
+      marked`The stores restart in turn: [[|${done} of ${stores}]] ${are(done)} back.`,
     kept: (who: string, many: number) =>
-      `[[|${sentenceCase(who)} ${many === 1 ? 'stays' : 'stay'} in service]], against the plan.`,
+      marked`[[|${sentenceCase(who)} ${many === 1 ? 'stays' : 'stay'} in service]], against the plan.`,
     done: (us: number, work: readonly string[], isAsPlanned: boolean) =>
-      `${isAsPlanned ? `[[|Done after ${longSpan(us)}]]` : `PD stopped after ${longSpan(us)}`} on your clock: ${list(work)}.`,
+      `${isAsPlanned ? marked`[[|Done after ${longSpan(us)}]]` : `PD stopped after ${longSpan(us)}`} on your clock: ${list(work)}.`,
     restarted: (stores: number) => `restarted ${some(stores, 'store')}`,
     dropped: (replicas: number) => `removed ${some(replicas, 'replica')}`,
     moved: (replicas: number, bytes: number, across: number) => {
@@ -70,9 +72,9 @@ export const imported = {
     planHad: (planned: number) => `The plan had ${count(planned)}.`,
     noneStopped: 'No Region was unavailable.',
     stalled: (done: number, planned: number, isRestart: boolean) =>
-      `[[|Stalled]] after ${steps(done, planned, isRestart)}.`,
+      marked`[[|Stalled]] after ${steps(done, planned, isRestart)}.`,
     waits: 'PD is waiting.',
     unfinished: (us: number, done: number, planned: number, isRestart: boolean) =>
-      `[[|Not done]] when the run ends, after ${longSpan(us)} on your clock and ${steps(done, planned, isRestart)}.`,
+      marked`[[|Not done]] when the run ends, after ${longSpan(us)} on your clock and ${steps(done, planned, isRestart)}.`,
   },
 } as const;

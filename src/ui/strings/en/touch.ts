@@ -1,6 +1,7 @@
 import type { RaftMessageContent } from '../../../model/journal.ts';
 import type { Ts } from '../../../model/ts.ts';
 import { brief, shortTs } from '../format.ts';
+import { marked } from '../marked.ts';
 
 const entriesOf = ({ index, entries }: RaftMessageContent) =>
   entries === 1 ? `entry ${index + 1}` : `entries ${index + 1} to ${index + entries}`;
@@ -100,6 +101,6 @@ export const touch = {
     note: (store: number) => `A real PD would move replicas to store ${store}.`,
     did: 'let PD balance',
     replicas: (store: number, count: number) =>
-      `[[store:${store}|Store ${store}]] has ${count === 0 ? 'no replica yet' : `${count} replica${count === 1 ? '' : 's'}`}.`,
+      marked`[[store:${store}|Store ${store}]] has ${count === 0 ? 'no replica yet' : `${count} replica${count === 1 ? '' : 's'}`}.`,
   },
 } as const;

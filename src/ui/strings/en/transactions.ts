@@ -1,7 +1,8 @@
 import { brief, bytes, count } from '../format.ts';
+import { marked } from '../marked.ts';
 
 const counted = (n: number, what: string) => `${count(n)} ${what}${n === 1 ? '' : 's'}`;
-const marked = (txn: string) => `[[txn:${txn}|“${txn}”]]`;
+const txnLink = (txn: string) => marked`[[txn:${txn}|“${txn}”]]`;
 const accounts = (first: number, rows: number) =>
   rows === 1 ? `account ${first}` : `accounts ${first} to ${first + rows - 1}`;
 const some = (n: number, all: number) => {
@@ -145,17 +146,17 @@ export const transactions = {
       lost: 'lock lost',
     },
     did: {
-      txnBegin: (txn: string) => `began ${marked(txn)}`,
-      txnCommit: (txn: string) => `asked ${marked(txn)} to commit`,
-      txnRollback: (txn: string) => `asked ${marked(txn)} to roll back`,
+      txnBegin: (txn: string) => `began ${txnLink(txn)}`,
+      txnCommit: (txn: string) => `asked ${txnLink(txn)} to commit`,
+      txnRollback: (txn: string) => `asked ${txnLink(txn)} to roll back`,
       update: (txn: string, first: number, rows: number) =>
-        `updated ${accounts(first, rows)} in ${marked(txn)}`,
+        `updated ${accounts(first, rows)} in ${txnLink(txn)}`,
       transfer: (txn: string, amount: number, from: number, to: number) =>
-        `moved ${amount} from account ${from} to ${to} in ${marked(txn)}`,
+        `moved ${amount} from account ${from} to ${to} in ${txnLink(txn)}`,
       hold: (txn: string, first: number, rows: number) =>
-        `opened ${marked(txn)} to lock ${accounts(first, rows)}`,
+        `opened ${txnLink(txn)} to lock ${accounts(first, rows)}`,
       large: (txn: string, rows: number, size: number) =>
-        `sent ${counted(rows, 'row')}${size === 0 ? '' : `, ${bytes(size)},`} as ${marked(txn)}`,
+        `sent ${counted(rows, 'row')}${size === 0 ? '' : `, ${bytes(size)},`} as ${txnLink(txn)}`,
     },
     steps: {
       txnBegin: 'start ts from PD',

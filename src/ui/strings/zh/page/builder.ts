@@ -1,5 +1,6 @@
 import type { builder as english } from '../../en/builder.ts';
 import type { Said } from '../../said.ts';
+import { marked } from '../../marked.ts';
 
 export const builder: Said<typeof english> = {
   builder: {
@@ -15,8 +16,8 @@ export const builder: Said<typeof english> = {
     sentence: {
       whole: (cluster, load, changefeeds) => `${cluster}；${load}；${changefeeds}。`,
       cluster: (zones, farthest, regions) =>
-        `[[zones|${zones} 个可用区]]${farthest === '' ? '' : `（最远相距 ${farthest}）`}存放 [[data|${regions} 个 Region]]`,
-      load: (threads, does) => `[[load|${threads} 个线程]]${does}`,
+        marked`[[zones|${zones} 个可用区]]${farthest === '' ? '' : `（最远相距 ${farthest}）`}存放 [[data|${regions} 个 Region]]`,
+      load: (threads, does) => marked`[[load|${threads} 个线程]]${does}`,
       does: {
         none: '',
         mixed: '读写 raw key',
@@ -25,11 +26,11 @@ export const builder: Said<typeof english> = {
         tables: '写三张表',
         other: '运行故事自带的负载',
       },
-      withReaders: (load, readers) => `${load}，另有 [[readers|${readers} 个读客户端]]`,
-      idle: '[[load|没有负载]]',
-      copied: (target) => `变更写入 [[feeds|${target}]]`,
-      changefeeds: (count) => `[[feeds|${count} 个 changefeed]] 同步变更`,
-      uncopied: '[[feeds|没有 changefeed]]',
+      withReaders: (load, readers) => marked`${load}，另有 [[readers|${readers} 个读客户端]]`,
+      idle: marked`[[load|没有负载]]`,
+      copied: (target) => marked`变更写入 [[feeds|${target}]]`,
+      changefeeds: (count) => marked`[[feeds|${count} 个 changefeed]] 同步变更`,
+      uncopied: marked`[[feeds|没有 changefeed]]`,
       targets: { tikv: '下游集群', kafka: 'Kafka', s3: 'S3', mysql: 'MySQL', blackhole: 'blackhole' },
     },
     load: '负载',

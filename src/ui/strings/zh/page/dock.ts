@@ -1,5 +1,6 @@
 import type { dock as english } from '../../en/dock.ts';
 import type { Said } from '../../said.ts';
+import { marked } from '../../marked.ts';
 
 export const dock: Said<typeof english> = {
   dock: {
@@ -54,8 +55,8 @@ export const dock: Said<typeof english> = {
     all: (settings) => `与生产环境不同的全部 ${settings} 项设置`,
   },
   waiting: {
-    opening: (title, moment) => `正在运行[[|${title}]]，直到 ${moment}。`,
-    starting: (title) => `正在启动[[|${title}]]。`,
+    opening: (title, moment) => marked`正在运行[[|${title}]]，直到 ${moment}。`,
+    starting: (title) => marked`正在启动[[|${title}]]。`,
     seeking: (moment) => `正在运行到 ${moment}。`,
     of: (moment) => `/ ${moment}`,
     progress: (moment) => `正在前往 ${moment}`,

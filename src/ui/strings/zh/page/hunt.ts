@@ -1,5 +1,6 @@
 import type { hunt as english } from '../../en/hunt.ts';
 import type { Said } from '../../said.ts';
+import { marked } from '../../marked.ts';
 
 export const hunt: Said<typeof english> = {
   hunt: {
@@ -12,19 +13,19 @@ export const hunt: Said<typeof english> = {
     known: '本次搜索未使用该规则的演示故事，而该故事能稳定复现故障。',
     watch: '观看出错过程',
     sentence: {
-      hunting: '正在尝试随机故障，[[|直到某次运行出错]]。',
-      huntingDrawn: '正在尝试随机的集群、负载和故障，[[|直到某次运行出错]]。',
-      huntingWithout: '规则已关闭。正在逐个尝试，[[|直到某次运行出错]]。',
-      nothing: (count) => `${count} 次运行中没有发现问题。[[|这并不能证明什么。]]`,
+      hunting: marked`正在尝试随机故障，[[|直到某次运行出错]]。`,
+      huntingDrawn: marked`正在尝试随机的集群、负载和故障，[[|直到某次运行出错]]。`,
+      huntingWithout: marked`规则已关闭。正在逐个尝试，[[|直到某次运行出错]]。`,
+      nothing: (count) => marked`${count} 次运行中没有发现问题。[[|这并不能证明什么。]]`,
       stoppedAtOnce: '还没有运行结束就已停止。',
       stoppedAgain: '还没有新的运行结束就已停止。',
       nothingMore: (count) => `之后的 ${count} 次运行没有再出错。`,
-      shrinking: (run, steps) => `第 ${run} 次运行在 ${steps} 步之后出错。[[|最少需要几步？]]`,
-      failsUnchanged: '该场景原样运行就会出错。[[|最少需要几步？]]',
+      shrinking: (run, steps) => marked`第 ${run} 次运行在 ${steps} 步之后出错。[[|最少需要几步？]]`,
+      failsUnchanged: marked`该场景原样运行就会出错。[[|最少需要几步？]]`,
       enough: (steps) => (steps === 0 ? '仅靠负载即可复现。' : `${steps} 步即可复现。`),
-      inevitable: (moment, all) => `[[|从 ${moment} 起，${all} 个分支全部出错。]]`,
-      always: (all) => `[[|从一开始，${all} 个分支就全部出错。]]`,
-      chance: '[[|直到最后一刻，仍有分支没有出错。]]',
+      inevitable: (moment, all) => marked`[[|从 ${moment} 起，${all} 个分支全部出错。]]`,
+      always: (all) => marked`[[|从一开始，${all} 个分支就全部出错。]]`,
+      chance: marked`[[|直到最后一刻，仍有分支没有出错。]]`,
       both: (first, second) => `${first}${second}`,
       broken: (why) => `无法继续寻找：${why}`,
     },

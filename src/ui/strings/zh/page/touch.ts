@@ -2,6 +2,7 @@ import type { RaftMessageContent } from '../../../../model/journal.ts';
 import type { touch as english } from '../../en/touch.ts';
 import { brief, shortTs } from '../../format.ts';
 import type { Said } from '../../said.ts';
+import { marked } from '../../marked.ts';
 
 const append = ({ index, entries, commit }: RaftMessageContent) =>
   `${entries === 0 ? '没有新日志' : `请追加日志 ${index + 1}${entries === 1 ? '' : ` 至 ${index + entries}`}`}。日志已提交到 ${commit}。`;
@@ -98,6 +99,6 @@ export const touch: Said<typeof english> = {
     note: (store) => `真实的 PD 会把副本调度到 store ${store}。`,
     did: '开启了 PD 调度',
     replicas: (store, count) =>
-      `[[store:${store}|Store ${store}]] ${count === 0 ? '还没有副本' : `现有 ${count} 个副本`}。`,
+      marked`[[store:${store}|Store ${store}]] ${count === 0 ? '还没有副本' : `现有 ${count} 个副本`}。`,
   },
 };

@@ -1,8 +1,9 @@
 import type { transactions as english } from '../../en/transactions.ts';
 import { brief, bytes, count } from '../../format.ts';
 import type { Said } from '../../said.ts';
+import { marked } from '../../marked.ts';
 
-const marked = (txn: string) => `[[txn:${txn}|“${txn}”]]`;
+const txnLink = (txn: string) => marked`[[txn:${txn}|“${txn}”]]`;
 const accounts = (first: number, rows: number) =>
   rows === 1 ? `账户 ${first}` : `账户 ${first} 至 ${first + rows - 1}`;
 
@@ -117,14 +118,14 @@ export const transactions: Said<typeof english> = {
       lost: '锁丢失',
     },
     did: {
-      txnBegin: (txn) => `开始了${marked(txn)}`,
-      txnCommit: (txn) => `要求${marked(txn)}提交`,
-      txnRollback: (txn) => `要求${marked(txn)}回滚`,
-      update: (txn, first, rows) => `在${marked(txn)}中更新了${accounts(first, rows)}`,
-      transfer: (txn, amount, from, to) => `在${marked(txn)}中从账户 ${from} 向 ${to} 转了 ${amount}`,
-      hold: (txn, first, rows) => `用${marked(txn)}去锁${accounts(first, rows)}`,
+      txnBegin: (txn) => `开始了${txnLink(txn)}`,
+      txnCommit: (txn) => `要求${txnLink(txn)}提交`,
+      txnRollback: (txn) => `要求${txnLink(txn)}回滚`,
+      update: (txn, first, rows) => `在${txnLink(txn)}中更新了${accounts(first, rows)}`,
+      transfer: (txn, amount, from, to) => `在${txnLink(txn)}中从账户 ${from} 向 ${to} 转了 ${amount}`,
+      hold: (txn, first, rows) => `用${txnLink(txn)}去锁${accounts(first, rows)}`,
       large: (txn, rows, size) =>
-        `用${marked(txn)}写入 ${count(rows)} 行${size === 0 ? '' : `，共 ${bytes(size)}`}`,
+        `用${txnLink(txn)}写入 ${count(rows)} 行${size === 0 ? '' : `，共 ${bytes(size)}`}`,
     },
     steps: {
       txnBegin: '从 PD 取得开始 ts',

@@ -1,0 +1,17 @@
+import type { Sentence, Words } from '../../../dump/words/index.ts';
+import { put, type AnyStatement } from '../../../model/words/statement.ts';
+import { BOUNDARY } from '../../strings/marked.ts';
+
+/** Prose and code in turn. Only the sentences' own backquotes count: those of a pasted key or name stay text. */
+export function splitAtCode(sentences: readonly Sentence[], words: Words, between: string): string[] {
+  return sentences
+    .map((sentence) => put(withoutBackquotes(sentence) as AnyStatement, words))
+    .join(between)
+    .split('`')
+    .map((piece) => piece.replaceAll(BOUNDARY, '`'));
+}
+
+function withoutBackquotes(value: unknown): unknown {
+  if (typeof value === 'string') return value.replaceAll('`', BOUNDARY);
+  return Array.isArray(value) ? value.map(withoutBackquotes) : value;
+}
