@@ -78,7 +78,7 @@ function ofCall(
   const atLeader = (leader: ProcessId) =>
     isRead
       ? heaviest(ofApplying(leader, region.id, at), ofMerge(leader, region.id, at))
-      : ofWriting(leader, region, at);
+      : ofWritingOnce(leader, region, at);
   const { leader } = regionLeadership(region, at);
   const found =
     isRead && leader !== null && mayReadFollowers(asker, at)
@@ -121,6 +121,10 @@ function appliedAt(store: ProcessId, region: RegionId, { world }: Present): numb
 
 /** What keeps the transaction of a lock from ending; null if the lock is gone. */
 export function ofLock(key: string, startTs: Ts, at: Present, locks: Holders = []): Found {
+  return at.once(`lock ${startTs} ${locks.join()} ${key}`, () => followLock(key, startTs, at, locks));
+}
+
+function followLock(key: string, startTs: Ts, at: Present, locks: Holders): Found {
   const { world } = at;
   for (const process of world.allProcesses()) {
     const led = isStore(process) && process.health !== 'down' ? storeActor(process).ledLock(key) : null;
@@ -141,7 +145,11 @@ function ofWritingKey(key: string, cluster: ClusterName, at: Present): Found {
   const region = at.regions(cluster).find(key)?.region;
   if (region === undefined) return null;
   const { leader, lost } = regionLeadership(region, at);
-  return leader === null ? lost : ofWriting(leader, region, at);
+  return leader === null ? lost : ofWritingOnce(leader, region, at);
+}
+
+function ofWritingOnce(leader: ProcessId, region: Region, at: Present): Found {
+  return at.once(`writing ${leader} ${region.id}`, () => ofWriting(leader, region, at));
 }
 
 /** Null if no client runs that transaction any more. Others end one that is stuck once its locks have expired. */
@@ -158,16 +166,16 @@ function ofHolder(key: string, startTs: Ts, since: SimTime, at: Present, locks: 
     // Its heartbeats keep the locks of a transaction alive that only waits for another.
     const expiring =
       stuck !== null && needsAction(stuck) && stuck.end !== 'commit' ? endedBy('lock-ttl', stuck) : stuck;
-    const txn = client.transactions().find((each) => each.startTs === startTs);
+    const txn = client.transaction(startTs);
     return heaviest(expiring?.end === 'commit' ? expiring : null, heldBy(txn, key, id, since), expiring);
   }
   return null;
 }
 
 /** A workload's transaction holds its locks for milliseconds. A named one is a cause in its own right. */
-function heldBy(txn: OpenTxn | undefined, key: string, client: ProcessId, since: SimTime): Finding {
+function heldBy(txn: OpenTxn | null, key: string, client: ProcessId, since: SimTime): Finding {
   const name = txn?.name ?? null;
-  if (txn === undefined || name === null)
+  if (txn === null || name === null)
     return finding(['cause.lock-held', key, client], [client], { since, weightUs: WEIGHT_US.work });
   if (txn.phase === 'idle') return finding(['cause.txn-idle', name, key], [client], { since, end: 'commit' });
   return finding(

@@ -108,8 +108,10 @@ export class WriteReplay {
     this.thread ??= threadOf(request, this.run);
     const { client, actor, slot } = this.thread;
     const awaited = actor.awaited(slot);
-    if (this.write?.op === 'txn')
-      this.phase = actor.transactions().find((txn) => txn.request === request)?.phase ?? 'start-ts';
+    if (this.write?.op === 'txn') {
+      const txn = actor.transactionIn(slot);
+      this.phase = txn?.request === request ? txn.phase : 'start-ts';
+    }
     const wait = this.waits.kindOf(awaited);
     if (this.sample?.wait !== wait || to > this.sample.until)
       this.sample = {

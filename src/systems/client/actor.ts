@@ -148,14 +148,25 @@ export class ClientActor implements Actor, OperationHost, ClientHost, ThreadHost
 
   /** Those that have a start ts, also idle ones. */
   transactions(): OpenTxn[] {
-    return this.slots.transactions().flatMap((slot) => {
-      const { startTs, phase, mutations, startedUs } = workOf(slot);
-      const { purpose: says, mode = 'optimistic' } = slot.spec as TxnSpec;
-      const about = { client: this.process, request: slot.request, name: scriptOf(slot)?.name ?? null };
-      return startTs === TS_ZERO
-        ? []
-        : { ...about, startTs, says, mode, phase, keys: mutations.length, since: startedUs };
-    });
+    return this.slots
+      .transactions()
+      .map((slot) => this.transactionIn(slot))
+      .filter((txn) => txn !== null);
+  }
+
+  transaction(startTs: Ts): OpenTxn | null {
+    const slot = this.slots.ofTransaction(startTs);
+    return slot === undefined ? null : this.transactionIn(slot);
+  }
+
+  /** Null unless the slot runs a transaction that has a start ts. */
+  transactionIn(slot: Slot): OpenTxn | null {
+    if (!slot.busy || slot.spec.op !== 'txn') return null;
+    const { startTs, phase, mutations, startedUs: since } = workOf(slot);
+    if (startTs === TS_ZERO) return null;
+    const { purpose: says, mode = 'optimistic' } = slot.spec as TxnSpec;
+    const [client, request, name] = [this.process, slot.request, scriptOf(slot)?.name ?? null];
+    return { client, request, name, startTs, says, mode, phase, keys: mutations.length, since };
   }
 
   /** A named transaction is open, or has statements under way. */
