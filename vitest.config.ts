@@ -9,7 +9,7 @@ const QUICK = [
   // These run no cluster, or a small one for a moment.
   'src/engine/analysis/{delta-lists,heat,series,write-tracker}.test.ts',
   'src/engine/history/{kept-records,packed-states,thinning}.test.ts',
-  'src/engine/{export/safe-path,frames/inspect-rows,run/progress,servers/build,servers/layout}.test.ts',
+  'src/engine/{export/safe-path,frames/inspect-rows,recovery/losses,run/progress,servers/build,servers/layout}.test.ts',
   'src/engine/sweep/nemesis/{ending,fairness}.test.ts',
   'src/cli/{brought,exhibit,help,import-pd,inspect,pictures,report,secrets,typed}.test.ts',
   'tests/{package,page}/*.test.ts',

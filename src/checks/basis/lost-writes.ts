@@ -1,3 +1,4 @@
+import { Memo } from '../../base/memo.ts';
 import type { RegionId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { rangeContains } from '../../model/region.ts';
@@ -38,6 +39,7 @@ export class LostWrites {
   private splitting: Position | null = null;
   /** By name: the key, and the recovery that gave the write up. Replaced, never changed. */
   private lost: ReadonlyMap<string, { readonly key: string; readonly cause: Cause }> = new Map();
+  private readonly reported = new Memo<readonly Caveat[]>();
 
   constructor(private readonly basis: Basis) {
     this.newest = basis.rows.byRegion('lost-writes newest', (newest) => ({ ...newest }));
@@ -74,6 +76,10 @@ export class LostWrites {
 
   /** One for each recovery that gave acknowledged writes up. */
   caveats(): readonly Caveat[] {
+    return this.reported.get([this.lost], () => this.caveatsOfLost());
+  }
+
+  private caveatsOfLost(): readonly Caveat[] {
     const lost = [...this.lost.values()];
     return [...new Set(lost.map(({ cause }) => cause))].map((cause) => {
       const writes = lost.filter((write) => write.cause === cause);

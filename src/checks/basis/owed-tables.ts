@@ -46,6 +46,11 @@ export class OwedTables {
     this.scopes = new Map(planned.map((each) => [each.id, scopeOf(each, false)]));
   }
 
+  /** Everything that its answers depend on, for caches: each is replaced when it changes. */
+  get inputs(): readonly unknown[] {
+    return [this.scopes, this.withNonTikvSink, this.upstream.catalogue];
+  }
+
   /** Call with each event, before any check sees it. */
   observe(event: TraceEvent): void {
     switch (event.kind) {

@@ -1,4 +1,5 @@
 import { hash32 } from '../../base/hash.ts';
+import { TimedHeap } from '../../base/heap.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
 import { encodeRawKey } from '../../model/key.ts';
 import { rangeContains } from '../../model/region.ts';
@@ -7,17 +8,18 @@ import { US_PER_S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Cause, Caveat } from '../../model/verdict.ts';
-import { keysNamed, someKeys } from '../../model/verdict.ts';
+import { someKeys } from '../../model/verdict.ts';
 import type { Difference } from '../../model/words/violations/capture.ts';
 import { ChangefeedScopes, scopeHolds, wholeSpace } from '../basis/changefeed-scopes.ts';
 import type { Scope } from '../basis/changefeed-scopes.ts';
 import type { Basis } from '../basis/basis.ts';
 import type { Arrival, CheckInfo, CheckSpec, Comparison, RecordFor, Report } from '../check.ts';
-import { CheckBase } from '../check.ts';
+import { CheckBase, comparisonOf } from '../check.ts';
 import type { Choices } from '../basis/choices.ts';
 import { NumberChunks } from '../basis/chunks.ts';
 import type { EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
 import type { KeyTable } from '../basis/key-table.ts';
+import { KeyTally } from '../basis/key-tally.ts';
 import { MortalVersions } from '../basis/mortal-versions.ts';
 import type { MortalVersion } from '../basis/mortal-versions.ts';
 import type { OwedTables } from '../basis/owed-tables.ts';
@@ -38,6 +40,9 @@ interface Early extends MortalVersion {
 
 type Status = 'none' | 'equal' | 'missing' | 'stale' | 'extra';
 
+/** Why a changefeed's target lacks a key. See `Arrival`. */
+type Lack = 'on-its-way' | 'overtaken' | 'wrong';
+
 class Counts {
   none = 0;
   equal = 0;
@@ -46,8 +51,7 @@ class Counts {
   extra = 0;
 
   comparison(): Comparison {
-    const { equal, missing, stale, extra } = this;
-    return { keys: equal + missing + stale, equal, missing, stale, extra };
+    return comparisonOf((status) => this[status]);
   }
 
   clone(): Counts {
@@ -92,15 +96,6 @@ function isOver({ expireS }: MortalVersion, at: number): boolean {
   return (expireS - 1) * US_PER_S <= at;
 }
 
-/** The comparison of the keys that do not simply all count. */
-interface Survey {
-  /** What it was made of. */
-  readonly stamp: string;
-  readonly result: Comparison;
-  /** Keys that differ because changes were skipped. */
-  readonly leftBehind: readonly string[];
-}
-
 /** Values are compared by hash, which keeps a key at a few bytes. */
 export class DownstreamEquality extends CheckBase {
   private readonly keys: KeyTable;
@@ -129,9 +124,13 @@ export class DownstreamEquality extends CheckBase {
   private hasExpiries = false;
   /** The earliest start of any changefeed so far. */
   private firstStartTs = Infinity;
-  private cached: Survey | null = null;
-  /** The keys that the two clusters do not have alike; null until there is something to compare. */
-  private differing: Set<number> | null = null;
+  /** Stands in for `counts` when some keys do not count. */
+  private readonly surveyed: KeyTally<Status>;
+  /** Keys that differ because changes were skipped. */
+  private readonly leftBehind: KeyTally<true>;
+  private readonly lacks = new Map<ChangefeedId, KeyTally<Lack>>();
+  /** Keys that differ, by the second in which one of their values expires. */
+  private expiring = new TimedHeap<number>(0);
   private checkpoints = new Map<ChangefeedId, Ts>();
   /** `changes` at the last comparison at rest. */
   private comparedAt = -1;
@@ -145,6 +144,8 @@ export class DownstreamEquality extends CheckBase {
     this.writes = writes;
     this.owed = owed;
     this.choices = choices;
+    this.surveyed = new KeyTally(keys);
+    this.leftBehind = new KeyTally(keys);
   }
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
@@ -158,7 +159,7 @@ export class DownstreamEquality extends CheckBase {
     if (kind === 'recovery.reversed') this.onReversed();
     if (kind === 'backup.began') this.onBackup(event.backupTs);
     if (kind === 'backup.restored') this.onRestored(event, record, report);
-    if (kind === 'changefeed.checkpoint') this.checkpoints.set(event.changefeed, event.checkpoint);
+    if (kind === 'changefeed.checkpoint') this.onCheckpoint(event);
     if (kind === 'run.drained') this.compareAtRest(record, report);
   }
 
@@ -167,44 +168,50 @@ export class DownstreamEquality extends CheckBase {
   }
 
   arrivals(now: SimTime): readonly Arrival[] {
-    if (this.scopes.size === 0) return [];
-    const nowS = Math.floor(now / US_PER_S);
-    this.differing ??= new Set(
-      Array.from({ length: this.keys.size }, (_, key) => key).filter((key) => this.differs(key)),
-    );
-    const { differing, upstream, downstream } = this;
+    const nowS = this.expireUntil(now);
     const scopes = this.scopes.all();
-    // One pass without lists: under load a thousand keys differ at every sample.
-    return this.scopes.entries().map(([changefeed, scope]) => {
-      const checkpoint = this.checkpoints.get(changefeed) ?? 0;
-      let [lacking, wrong, oldest] = [0, 0, Infinity];
-      for (const key of differing) {
-        if (!this.holds(scope, key) || !this.inScope(key, scopes)) continue;
-        if (this.hasExpiries && upstream.isAbsent(key, nowS) && downstream.isAbsent(key, nowS)) continue;
-        lacking++;
-        if (upstream.ts.get(key) <= checkpoint && !this.early.has(key)) wrong++;
-        const missedTs = this.missedTs.get(key);
-        if (upstream.ts.get(key) > checkpoint && missedTs > scope.startTs)
-          oldest = Math.min(oldest, missedTs);
-      }
+    return scopes.map((scope) => {
+      const { changefeed } = scope;
+      const tally = this.lacks.get(changefeed) ?? new KeyTally(this.keys);
+      this.lacks.set(changefeed, tally);
+      tally.update(this.inputs(), (key) =>
+        this.differsAt(key, nowS) && this.holds(scope, key) && this.inScope(key, scopes)
+          ? this.lackOf(scope, key)
+          : null,
+      );
+      const wrong = tally.count('wrong');
+      const lacking = tally.count('on-its-way') + tally.count('overtaken') + wrong;
       if (this.isTwoWay) return { changefeed, lacking, wrong: 0 };
-      return { changefeed, lacking, wrong, ...(oldest <= checkpoint && { overtakenTs: oldest as Ts }) };
+      let oldest = Infinity;
+      for (const key of tally.keysWith('overtaken')) oldest = Math.min(oldest, this.missedTs.get(key));
+      return { changefeed, lacking, wrong, ...(oldest < Infinity && { overtakenTs: oldest as Ts }) };
     });
   }
 
   /** What readers of the two clusters get, skipped keys included; null while there is no changefeed to compare for. */
   comparison(now = 0): Comparison | null {
     if (!this.hasSomethingToCompare()) return null;
-    return this.carriesEverything() && !this.hasExpiries ? this.counts.comparison() : this.survey(now).result;
+    if (this.carriesEverything() && !this.hasExpiries) return this.counts.comparison();
+    const nowS = this.expireUntil(now);
+    const scopes = this.scopes.all();
+    const skips = this.choices.newest('skip') !== null;
+    this.surveyed.update([skips, ...this.inputs()], (key) => {
+      if (!this.inScope(key, scopes) && !(skips && this.wasSkipped(key))) return null;
+      return this.differs(key) && !this.differsAt(key, nowS) ? null : this.status(key);
+    });
+    return comparisonOf((status) => this.surveyed.count(status));
   }
 
   caveats(now: SimTime): readonly Caveat[] {
     const skip = this.choices.newest('skip');
     if (skip === null || !this.hasSomethingToCompare()) return [];
-    const { leftBehind } = this.survey(now);
-    const size = leftBehind.length;
+    const nowS = this.expireUntil(now);
+    this.leftBehind.update(this.inputs(), (key) =>
+      this.differsAt(key, nowS) && !this.inScope(key) && this.wasSkipped(key) ? true : null,
+    );
+    const size = this.leftBehind.count(true);
     if (size === 0) return [];
-    const keys = keysNamed(leftBehind);
+    const keys = this.leftBehind.named(true);
     return [
       {
         ...{ id: this.id, kind: 'damage', check: this.id, cause: skip.cause, size, unit: 'keys', keys },
@@ -232,8 +239,7 @@ export class DownstreamEquality extends CheckBase {
     copy.tooLate = this.tooLate;
     copy.hasExpiries = this.hasExpiries;
     copy.firstStartTs = this.firstStartTs;
-    copy.cached = this.cached;
-    copy.differing = this.differing === null ? null : new Set(this.differing);
+    copy.expiring = this.expiring.clone();
     copy.checkpoints = new Map(this.checkpoints);
     copy.comparedAt = this.comparedAt;
     return copy;
@@ -276,8 +282,51 @@ export class DownstreamEquality extends CheckBase {
     this.counts[before]--;
     this.counts[this.status(key)]++;
     this.changes++;
-    if (this.differs(key)) this.differing?.add(key);
-    else this.differing?.delete(key);
+    this.touch(key);
+    if (!this.hasExpiries || !this.differs(key)) return;
+    for (const { expireS } of [this.upstream, this.downstream])
+      if (expireS.get(key) > 0) this.expiring.push(expireS.get(key), key, key);
+  }
+
+  private touch(key: number): void {
+    this.surveyed.touch(key);
+    this.leftBehind.touch(key);
+    for (const tally of this.lacks.values()) tally.touch(key);
+  }
+
+  /** What the tallies depend on, besides the versions of each key, the checkpoints and the time. */
+  private inputs(): readonly unknown[] {
+    return [
+      this.upstream,
+      this.scopes.version,
+      this.scopes.leftovers,
+      this.firstStartTs,
+      ...this.owed.inputs,
+    ];
+  }
+
+  /** Touches the keys whose values have expired by `now`, which never decreases. Returns its second. */
+  private expireUntil(now: SimTime): number {
+    const nowS = Math.floor(now / US_PER_S);
+    while (this.expiring.firstKey <= nowS) this.touch(this.expiring.pop());
+    return nowS;
+  }
+
+  private onCheckpoint({ changefeed, checkpoint }: EventOf<'changefeed.checkpoint'>): void {
+    if (checkpoint !== this.checkpoints.get(changefeed)) this.lacks.get(changefeed)?.touchCounted();
+    this.checkpoints.set(changefeed, checkpoint);
+  }
+
+  private lackOf({ changefeed, startTs }: Scope, key: number): Lack {
+    const checkpoint = this.checkpoints.get(changefeed) ?? 0;
+    if (this.upstream.ts.get(key) <= checkpoint) return this.early.has(key) ? 'on-its-way' : 'wrong';
+    const missedTs = this.missedTs.get(key);
+    return missedTs > startTs && missedTs <= checkpoint ? 'overtaken' : 'on-its-way';
+  }
+
+  /** Readers see no difference once the key is deleted or expired in both clusters. */
+  private differsAt(key: number, nowS: number): boolean {
+    return this.differs(key) && !(this.upstream.isAbsent(key, nowS) && this.downstream.isAbsent(key, nowS));
   }
 
   private differs(key: number): boolean {
@@ -382,26 +431,6 @@ export class DownstreamEquality extends CheckBase {
 
   private hasSomethingToCompare(): boolean {
     return this.scopes.size > 0 || (this.recoveryWritten && !this.scopes.leftovers);
-  }
-
-  private survey(now: SimTime): Survey {
-    const nowS = Math.floor(now / US_PER_S);
-    const skips = this.choices.newest('skip') !== null;
-    const stamp = `${this.changes} ${this.scopes.version} ${this.writes.catalogue.jobs.length} ${skips} ${this.hasExpiries ? nowS : 0}`;
-    if (this.cached?.stamp === stamp) return this.cached;
-    const counts = new Counts();
-    const leftBehind: string[] = [];
-    for (let key = 0; key < this.keys.size; key++) {
-      const isOwed = this.inScope(key);
-      if (!isOwed && !(skips && this.wasSkipped(key))) continue;
-      const status = this.status(key);
-      if (status !== 'equal' && this.upstream.isAbsent(key, nowS) && this.downstream.isAbsent(key, nowS))
-        continue;
-      counts[status]++;
-      if (!isOwed && status !== 'equal') leftBehind.push(this.keys.keyOf(key));
-    }
-    this.cached = { stamp, result: counts.comparison(), leftBehind };
-    return this.cached;
   }
 
   /** Of a key that nobody owes: it would be owed if no change had been skipped. */

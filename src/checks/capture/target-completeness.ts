@@ -14,6 +14,7 @@ import type { Choices } from '../basis/choices.ts';
 import { targetOf } from '../basis/choices.ts';
 import { NumberChunks } from '../basis/chunks.ts';
 import type { KeyTable } from '../basis/key-table.ts';
+import { KeyTally } from '../basis/key-tally.ts';
 import type { OwedTables } from '../basis/owed-tables.ts';
 import type {
   Arrival,
@@ -24,7 +25,7 @@ import type {
   Report,
   TargetComparison,
 } from '../check.ts';
-import { CheckBase } from '../check.ts';
+import { CheckBase, comparisonOf } from '../check.ts';
 import type { EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
 
 const INFO = {
@@ -48,6 +49,15 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
+type Status = 'equal' | 'missing' | 'stale' | 'extra';
+
+interface Skipped {
+  readonly cause: Cause;
+  readonly changes: number;
+  readonly keys: ReadonlySet<string>;
+  readonly named: readonly string[];
+}
+
 /** What one changefeed owes its target. */
 class Debt {
   /** By key, the version that a reader finds: the newest, or in a database the one that was written last. */
@@ -67,16 +77,19 @@ class Debt {
   /** Where it, or its predecessor, started before an operator made it skip. */
   firstStartTs: Ts | null = null;
   /** Changes that it passed over for that reason. */
-  skipped: { readonly cause: Cause; readonly changes: number; readonly keys: ReadonlySet<string> } | null =
-    null;
+  skipped: Skipped | null = null;
+  readonly tally: KeyTally<Status>;
 
   constructor(
     readonly sink: string,
     readonly tablesOnly: boolean,
-  ) {}
+    private readonly keys: KeyTable,
+  ) {
+    this.tally = new KeyTally(keys);
+  }
 
   clone(): Debt {
-    const copy = new Debt(this.sink, this.tablesOnly);
+    const copy = new Debt(this.sink, this.tablesOnly, this.keys);
     copy.shown = this.shown.clone();
     copy.owed = this.owed.slice();
     copy.there = new Map(this.there);
@@ -102,6 +115,8 @@ class TargetCompleteness extends CheckBase {
   private readonly choices: Choices;
   /** By key, its newest version upstream; below 0 where that is a deletion. */
   private newest = new NumberChunks();
+  /** The rows that exist upstream, by table. */
+  private readonly rows: KeyTally<number>;
 
   constructor({ keys, writes, choices, owed }: Basis) {
     super(INFO, writes);
@@ -109,6 +124,7 @@ class TargetCompleteness extends CheckBase {
     this.writes = writes;
     this.owed = owed;
     this.choices = choices;
+    this.rows = new KeyTally(keys);
   }
 
   targets(): readonly TargetComparison[] {
@@ -130,20 +146,18 @@ class TargetCompleteness extends CheckBase {
   }
 
   rowsByTable(): Readonly<Record<number, number>> {
-    const rows: Record<number, number> = {};
-    for (let id = 0; id < this.keys.size; id++) {
+    this.rows.update([], (id) => {
       const table = this.newest.get(id) > 0 ? tableOfKey(this.keys.keyOf(id)) : 0;
-      if (table !== 0) rows[table] = (rows[table] ?? 0) + 1;
-    }
-    return rows;
+      return table === 0 ? null : table;
+    });
+    return Object.fromEntries(this.rows.counts());
   }
 
   caveats(): readonly Caveat[] {
     return [...this.debts].flatMap(([changefeed, { skipped }]): Caveat[] => {
       if (skipped === null) return [];
-      const { cause, changes } = skipped;
+      const { cause, changes, named: keys } = skipped;
       const count = skipped.keys.size;
-      const keys = keysNamed(skipped.keys);
       return [
         {
           ...{ id: `${this.id}/skipped/${changefeed}`, kind: 'damage', check: this.id, cause },
@@ -173,7 +187,7 @@ class TargetCompleteness extends CheckBase {
         debt.firstStartTs ??= debt.startTs;
         debt.startTs = event.checkpoint;
         debt.overwritten = true;
-        debt.scanned.clear();
+        debt.scanned = new Map();
         debt.overtaken.clear();
         return;
       }
@@ -184,6 +198,7 @@ class TargetCompleteness extends CheckBase {
         const debt = this.debts.get(this.changefeeds.get(event.requestId) ?? '');
         if (debt === undefined || event.from !== 'scan') return;
         if (event.ts > (debt.scanned.get(event.key) ?? 0)) debt.scanned.set(event.key, event.ts);
+        debt.tally.touch(this.keys.idOf(event.key));
         return;
       }
       case 'queue.appended':
@@ -209,23 +224,21 @@ class TargetCompleteness extends CheckBase {
   }
 
   private compare(changefeed: ChangefeedId, debt: Debt): Comparison {
-    const { range, scanned, shown, tablesOnly } = debt;
+    const { range, scanned, shown, tablesOnly, tally } = debt;
     const startTs = debt.firstStartTs ?? debt.startTs;
-    const counts = { equal: 0, missing: 0, stale: 0, extra: 0 };
-    if (range !== null && startTs !== null)
-      for (let id = 0; id < this.keys.size; id++) {
-        const key = this.keys.keyOf(id);
-        const newest = this.newest.get(id);
-        const there = shown.get(id);
-        if (newest === 0 || (tablesOnly && !isRowKey(key)) || this.writes.isLate(key, Infinity)) continue;
-        if (Math.abs(newest) <= startTs && !scanned.has(key)) continue;
-        if (!this.holds(changefeed, range, key, Math.abs(newest))) continue;
-        if (newest < 0) counts.extra += there > 0 && there < -newest ? 1 : 0;
-        else if (there === 0) counts.missing++;
-        else if (there < newest) counts.stale++;
-        else counts.equal++;
-      }
-    return { keys: counts.equal + counts.missing + counts.stale, ...counts };
+    tally.update([range?.startKey, range?.endKey, startTs, scanned, ...this.owed.inputs], (id) => {
+      const key = this.keys.keyOf(id);
+      const newest = this.newest.get(id);
+      const there = shown.get(id);
+      if (range === null || startTs === null || newest === 0) return null;
+      if ((tablesOnly && !isRowKey(key)) || this.writes.isLate(key, Infinity)) return null;
+      if (Math.abs(newest) <= startTs && !scanned.has(key)) return null;
+      if (!this.holds(changefeed, range, key, Math.abs(newest))) return null;
+      if (newest < 0) return there > 0 && there < -newest ? 'extra' : null;
+      if (there === 0) return 'missing';
+      return there < newest ? 'stale' : 'equal';
+    });
+    return comparisonOf((status) => tally.count(status));
   }
 
   private holds(changefeed: ChangefeedId, subscribed: KeyRange, key: string, ts: number): boolean {
@@ -238,7 +251,7 @@ class TargetCompleteness extends CheckBase {
     this.end(changefeed);
     const spec = parseSinkUri(sink);
     if (!spec.ok || !('server' in spec.value)) return;
-    const debt = new Debt(sink, !takesRawKeys(spec.value));
+    const debt = new Debt(sink, !takesRawKeys(spec.value), this.keys);
     this.debts.set(changefeed, debt);
     const before = this.left.get(targetOf(sink));
     if (before === undefined || before.range === null) return;
@@ -278,6 +291,8 @@ class TargetCompleteness extends CheckBase {
     if (cluster !== 'upstream') return;
     const id = this.keys.idOf(key);
     if (ts >= Math.abs(this.newest.get(id))) this.newest.set(id, value === null ? 0 - ts : ts);
+    this.rows.touch(id);
+    for (const { tally } of this.debts.values()) tally.touch(id);
     for (const debts of [this.debts, this.left])
       for (const debt of debts.values()) if (!debt.tablesOnly || isRowKey(key)) debt.owed.push({ key, ts });
   }
@@ -297,6 +312,7 @@ class TargetCompleteness extends CheckBase {
       debt.overtaken.delete(key);
       const id = this.keys.idOf(key);
       if (kind === 'sql.committed' || ts > debt.shown.get(id)) debt.shown.set(id, ts);
+      debt.tally.touch(id);
     });
   }
 
@@ -313,7 +329,7 @@ class TargetCompleteness extends CheckBase {
     );
     if (cause === undefined || lost.length === 0) return;
     const keys = new Set([...(skipped?.keys ?? []), ...lost.map(({ key }) => key)]);
-    debt.skipped = { cause, changes: (skipped?.changes ?? 0) + lost.length, keys };
+    debt.skipped = { cause, changes: (skipped?.changes ?? 0) + lost.length, keys, named: keysNamed(keys) };
   }
 
   private onCheckpoint(

@@ -1,11 +1,12 @@
 import { nameOfJob } from '../../model/catalogue.ts';
 import type { DoneJob } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
-import { keysNamed, someKeys } from '../../model/verdict.ts';
+import { someKeys } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { Basis } from '../basis/basis.ts';
 import type { NumberChunks } from '../basis/chunks.ts';
 import type { Proposal } from '../basis/effective-writes.ts';
+import type { KeyTally } from '../basis/key-tally.ts';
 import { raise } from './schema-check.ts';
 import type { WatchedChangefeed } from './schema-check.ts';
 
@@ -65,22 +66,22 @@ export function takenNames(changefeed: WatchedChangefeed, check: string, basis: 
 export function rowsTakenInLate(
   { id, startTs }: WatchedChangefeed,
   newest: NumberChunks,
+  tally: KeyTally<true>,
   check: string,
   basis: Basis,
 ): readonly Caveat[] {
   const { owed, writes, choices } = basis;
   const cause = choices.command('updateChangefeed', id);
   if (cause === null || startTs === null || !owed.hasFilter(id)) return [];
-  const all: string[] = [];
-  for (let keyId = 0; keyId < basis.keys.size; keyId++) {
+  tally.update([startTs, ...owed.inputs], (keyId) => {
     const key = basis.keys.keyOf(keyId);
     const ts = Math.abs(newest.get(keyId));
-    if (ts <= startTs || ts > owed.takenInAt(id, key) || writes.isLate(key, Infinity)) continue;
+    if (ts <= startTs || ts > owed.takenInAt(id, key) || writes.isLate(key, Infinity)) return null;
     // A target that never had the row need not hear of its deletion.
     const matters = newest.get(keyId) > 0 || owed.row(id, key, startTs + 1) === true;
-    if (matters && owed.row(id, key, ts) === false && owed.row(id, key, Infinity) === true) all.push(key);
-  }
-  const [size, keys] = [all.length, keysNamed(all)];
+    return matters && owed.row(id, key, ts) === false && owed.row(id, key, Infinity) === true ? true : null;
+  });
+  const [size, keys] = [tally.count(true), tally.named(true)];
   if (size === 0) return [];
   return [
     {

@@ -1,4 +1,5 @@
 import { makesTable } from '../../model/catalogue.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
@@ -7,6 +8,7 @@ import type { Caveat } from '../../model/verdict.ts';
 import type { Basis } from '../basis/basis.ts';
 import type { CheckInfo, CheckSpec, Report } from '../check.ts';
 import { NumberChunks } from '../basis/chunks.ts';
+import { KeyTally } from '../basis/key-tally.ts';
 import { countIfLost, lostTables, rowsTakenInLate, takenNames } from './left-out.ts';
 import { CHANGEFEED_KINDS, ONLY, raise, SchemaCheck } from './schema-check.ts';
 import type { WatchedChangefeed, Say } from './schema-check.ts';
@@ -40,6 +42,7 @@ interface Tenure {
 class TablesCovered extends SchemaCheck {
   /** By key, the commit ts of its newest version upstream; below 0 where that is a deletion. */
   private newest = new NumberChunks();
+  private readonly takenInLate = new Map<ChangefeedId, KeyTally<true>>();
 
   override observe(record: TraceRecord, report: Report): void {
     this.basis.writes.observe(record, (write) => {
@@ -47,6 +50,7 @@ class TablesCovered extends SchemaCheck {
       const key = this.basis.keys.idOf(write.key);
       if (write.ts >= Math.abs(this.newest.get(key)))
         this.newest.set(key, write.value === null ? 0 - write.ts : write.ts);
+      for (const tally of this.takenInLate.values()) tally.touch(key);
       for (const changefeed of this.changefeeds.values()) countIfLost(changefeed, write, this.basis);
     });
     super.observe(record, report);
@@ -70,11 +74,15 @@ class TablesCovered extends SchemaCheck {
   }
 
   caveats(): readonly Caveat[] {
-    return [...this.changefeeds.values()].flatMap((changefeed) => [
-      ...lostTables(changefeed, this.id, this.basis),
-      ...takenNames(changefeed, this.id, this.basis),
-      ...rowsTakenInLate(changefeed, this.newest, this.id, this.basis),
-    ]);
+    return [...this.changefeeds.values()].flatMap((changefeed) => {
+      const tally = this.takenInLate.get(changefeed.id) ?? new KeyTally(this.basis.keys);
+      this.takenInLate.set(changefeed.id, tally);
+      return [
+        ...lostTables(changefeed, this.id, this.basis),
+        ...takenNames(changefeed, this.id, this.basis),
+        ...rowsTakenInLate(changefeed, this.newest, tally, this.id, this.basis),
+      ];
+    });
   }
 
   /** `kind`: the events that tell how far a span is. */

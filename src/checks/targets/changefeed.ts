@@ -33,6 +33,8 @@ export interface WatchedChangefeed {
   readonly holders: Map<string, ProcessId>;
   /** Rows that are older than the changefeed, and that nobody had copied into the database. */
   readonly neverCopied: Set<string>;
+  /** Those that a caveat names; null once they have changed. */
+  neverCopiedNamed: readonly string[] | null;
   /** The keys that differed when they were last judged, or when their judgement was put off. */
   readonly wrong: Set<number>;
   /** The writes have ended, and it has passed them. */
@@ -56,7 +58,8 @@ export function caveatsOf(changefeed: WatchedChangefeed, check: string, choices:
   const all: Caveat[] = [];
   const { id, ahead, dropped, neverCopied, shared } = changefeed;
   const { size } = neverCopied;
-  const keys = keysNamed(neverCopied);
+  changefeed.neverCopiedNamed ??= keysNamed(neverCopied);
+  const keys = changefeed.neverCopiedNamed;
   const cause = choices.command('updateChangefeed', id) ?? choices.command('createChangefeed', id);
   const damage = { kind: 'damage', check, cause } as const;
   if (size > 0)

@@ -182,7 +182,8 @@ class TargetContents extends CheckBase {
     this.changefeeds.set(id, {
       ...{ id, sink, server, place, isDatabase: target.kind === 'mysql', tablesOnly: !takesRawKeys(target) },
       ...{ scopes: new ChangefeedScopes(), checkpoint: TS_ZERO, seen: 0, ahead: 0, dropped: 0, shared: null },
-      ...{ due: new Set(), holders: new Map(), neverCopied: new Set(), wrong: new Set(), isComplete: false },
+      ...{ due: new Set(), holders: new Map(), wrong: new Set(), isComplete: false },
+      ...{ neverCopied: new Set(), neverCopiedNamed: null },
     });
   }
 
@@ -361,15 +362,17 @@ class TargetContents extends CheckBase {
     const key = this.basis.keys.keyOf(keyId);
     const row = this.holdingsAt(changefeed.place).rows.get(keyId);
     if (digestOf(row?.value ?? null) === history.digest(version)) {
-      changefeed.neverCopied.delete(key);
+      if (changefeed.neverCopied.delete(key)) changefeed.neverCopiedNamed = null;
       return false;
     }
     // While a filter left the table out, the row may also have come back after a delete.
     const takenIn = this.basis.owed.takenInAt(changefeed.id, key) as Ts;
     const isAbsent = row === undefined || (takenIn > 0 && row.value === null);
     const neverCopied = isAbsent && history.get(history.asOf(keyId, maxTs(startTs, takenIn)), 'digest') > 0;
-    if (neverCopied) changefeed.neverCopied.add(key);
-    return !neverCopied;
+    if (!neverCopied) return true;
+    changefeed.neverCopied.add(key);
+    changefeed.neverCopiedNamed = null;
+    return false;
   }
 
   /**

@@ -40,6 +40,8 @@ export class AckedWrites {
   private locks = new Map<string, Locked>();
   private batches = new Map<number, number>();
   private tidyAt = TIDY_FROM;
+  /** Counts the changes of `told` and `shown`. */
+  private changes = 0;
   /** The newest change that has arrived. */
   applied = TS_ZERO;
 
@@ -91,7 +93,13 @@ export class AckedWrites {
       default:
         return;
     }
+    this.changes++;
     if (this.told.length >= this.tidyAt) this.tidy(horizon);
+  }
+
+  /** Everything that `missing()` depends on, for caches. */
+  get inputs(): readonly unknown[] {
+    return [this.changes, ...this.basis.owed.inputs];
   }
 
   /** What the second cluster lacks, the oldest first; with `ts`, what it would lack as a copy of that moment. Tables that a filter leaves out do not count. */
@@ -181,6 +189,7 @@ export class AckedWrites {
   private show(key: string, ts: Ts): void {
     this.shown.set(this.basis.keys.idOf(key), ts);
     this.applied = maxTs(this.applied, ts);
+    this.changes++;
   }
 
   /** Whenever the list has doubled, so that a changefeed that stands still costs no more per write. */

@@ -1,3 +1,4 @@
+import { Memo } from '../../base/memo.ts';
 import type { Basis } from '../../checks/index.ts';
 import type { DataLoss, MissingTxn } from '../../model/drill.ts';
 import type { ChangefeedId } from '../../model/ids.ts';
@@ -20,6 +21,11 @@ interface Phase {
   readonly at: SimTime;
 }
 
+/** The transactions that the second cluster lacks, in sum. */
+interface Lacking extends Pick<DataLoss, 'lostTxns' | 'tornTxns'> {
+  readonly oldestTs: Ts | null;
+}
+
 /** What a disaster costs: which transactions are gone or torn, how old the state is that one gets back, and how long that takes. */
 export class Losses {
   /** The newest syncpoints that an undo or a flashback can go to. */
@@ -36,6 +42,7 @@ export class Losses {
   private servedAt: SimTime | null = null;
   /** Why the newest tool gave up, unless the downstream has been recovered. */
   gaveUp: ToolError | null = null;
+  private readonly summed = new Memo<Lacking & { readonly keys: readonly string[] }>();
 
   /** `rewindable`: the changefeed with syncpoints, if there is one. */
   constructor(
@@ -93,8 +100,8 @@ export class Losses {
     if (disasterAt === undefined) return null;
     const over = servedAt ?? now;
     // A switchover waits for what is still on its way, and between its last write and its timestamp there is nothing to lose.
-    const { rpoMs, lostTxns, tornTxns } = dataLossOf(
-      way === 'switchover' && !ended ? [] : this.acked.missing(),
+    const { rpoMs, lostTxns, tornTxns } = lossAt(
+      way === 'switchover' && !ended ? sumOf([]) : this.lacking(),
       disasterAt,
       way === 'switchover' ? null : claimedTs,
     );
@@ -115,13 +122,12 @@ export class Losses {
   caveats(cause: Cause | null): readonly Caveat[] {
     if (cause === null) return [];
     const { gaveUp } = this;
-    const missing = this.acked.missing();
-    if (missing.length === 0 && gaveUp === null) return [];
-    const { lostTxns, tornTxns } = dataLossOf(missing, cause.at, null);
+    const { lostTxns, tornTxns, keys } = this.lacking();
+    const size = lostTxns + tornTxns;
+    if (size === 0 && gaveUp === null) return [];
     return [
       {
-        ...{ id: 'disaster', kind: 'damage', check: null, cause, size: missing.length, unit: 'transactions' },
-        keys: keysNamed(new Set(missing.flatMap((txn) => txn.missing))),
+        ...{ id: 'disaster', kind: 'damage', check: null, cause, size, unit: 'transactions', keys },
         says:
           gaveUp === null
             ? ['damage.disaster', lostTxns, tornTxns]
@@ -142,6 +148,14 @@ export class Losses {
     copy.servedAt = this.servedAt;
     copy.gaveUp = this.gaveUp;
     return copy;
+  }
+
+  /** Every sample after a disaster asks for it, and only a recovery or a write still under way changes it. */
+  private lacking() {
+    return this.summed.get(this.acked.inputs, () => {
+      const missing = this.acked.missing();
+      return { ...sumOf(missing), keys: keysNamed(new Set(missing.flatMap((txn) => txn.missing))) };
+    });
   }
 
   private noteReachable(at: SimTime): void {
@@ -194,13 +208,18 @@ export class Losses {
   }
 }
 
-/** Without a claimed timestamp the loss begins at the oldest transaction that is not wholly there. */
 export function dataLossOf(missing: readonly MissingTxn[], at: SimTime, claimedTs: Ts | null): DataLoss {
-  const reached = claimedTs ?? missing[0]?.ts;
+  return lossAt(sumOf(missing), at, claimedTs);
+}
+
+function sumOf(missing: readonly MissingTxn[]): Lacking {
   const lostTxns = missing.filter((txn) => txn.missing.length === txn.keys.length).length;
-  return {
-    rpoMs: reached === undefined ? 0 : Math.max(0, at / US_PER_MS - physicalMs(reached)),
-    lostTxns,
-    tornTxns: missing.length - lostTxns,
-  };
+  return { oldestTs: missing[0]?.ts ?? null, lostTxns, tornTxns: missing.length - lostTxns };
+}
+
+/** Without a claimed timestamp the loss begins at the oldest transaction that is not wholly there. */
+function lossAt({ oldestTs, lostTxns, tornTxns }: Lacking, at: SimTime, claimedTs: Ts | null): DataLoss {
+  const reached = claimedTs ?? oldestTs;
+  const rpoMs = reached === null ? 0 : Math.max(0, at / US_PER_MS - physicalMs(reached));
+  return { rpoMs, lostTxns, tornTxns };
 }

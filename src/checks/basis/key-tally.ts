@@ -1,0 +1,84 @@
+import { areSame } from '../../base/memo.ts';
+import { keysNamed } from '../../model/verdict.ts';
+import { ListChunks } from './chunks.ts';
+import type { KeyTable } from './key-table.ts';
+
+/**
+ * Groups keys by a status, and looks again only at those that were touched since the last update. So a sample costs what has changed,
+ * not what was ever written. It is a cache: a clone of its owner starts with a new one.
+ */
+export class KeyTally<Status> {
+  private readonly statuses = new ListChunks<Status | null>();
+  private readonly groups = new Map<
+    Status,
+    { readonly keys: Set<number>; named: readonly string[] | null }
+  >();
+  private readonly touched = new Set<number>();
+  /** Null before the first update. */
+  private inputs: readonly unknown[] | null = null;
+
+  constructor(private readonly table: KeyTable) {}
+
+  /** The status of this key may have changed. */
+  touch(key: number): void {
+    if (this.inputs !== null) this.touched.add(key);
+  }
+
+  /** The same for every key that has a status. */
+  touchCounted(): void {
+    for (const { keys } of this.groups.values()) for (const key of keys) this.touched.add(key);
+  }
+
+  /**
+   * `inputs`: everything that can change a status without a touch. If one of them has changed, all keys are looked at.
+   * `statusOf` returns null for a key that does not count.
+   */
+  update(inputs: readonly unknown[], statusOf: (key: number) => Status | null): this {
+    if (this.inputs !== null && areSame(this.inputs, inputs))
+      for (const key of this.touched) this.set(key, statusOf(key));
+    else for (let key = 0; key < this.table.size; key++) this.set(key, statusOf(key));
+    this.inputs = inputs;
+    this.touched.clear();
+    return this;
+  }
+
+  count(status: Status): number {
+    return this.groups.get(status)?.keys.size ?? 0;
+  }
+
+  /** Each status that some key has, with the number of its keys. */
+  counts(): [Status, number][] {
+    return [...this.groups].map(([status, { keys }]) => [status, keys.size]);
+  }
+
+  keysWith(status: Status): Iterable<number> {
+    return this.groups.get(status)?.keys ?? [];
+  }
+
+  /** The keys with this status, as a caveat names them. */
+  named(status: Status): readonly string[] {
+    const group = this.groups.get(status);
+    if (group === undefined) return [];
+    group.named ??= keysNamed([...group.keys].map((key) => this.table.keyOf(key)));
+    return group.named;
+  }
+
+  private set(key: number, status: Status | null): void {
+    const before = this.statuses.get(key) ?? null;
+    if (status === before) return;
+    this.statuses.set(key, status);
+    if (before !== null) {
+      const keys = this.changing(before);
+      keys.delete(key);
+      if (keys.size === 0) this.groups.delete(before);
+    }
+    if (status !== null) this.changing(status).add(key);
+  }
+
+  private changing(status: Status): Set<number> {
+    const group = this.groups.get(status) ?? { keys: new Set(), named: null };
+    this.groups.set(status, group);
+    group.named = null;
+    return group.keys;
+  }
+}
