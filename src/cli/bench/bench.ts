@@ -16,7 +16,7 @@ import { benchInspect } from './inspect.ts';
 import { benchOverhead } from './overhead.ts';
 import { benchRecovery } from './recovery.ts';
 import { benchReplication } from './replication.ts';
-import { benchRegions, benchTables, benchTransactions } from './scale.ts';
+import { benchKeys, benchRegions, benchTables, benchTransactions } from './scale.ts';
 import { benchZones } from './zones.ts';
 import { firstLightBench, largeBench, writesBench } from './scenarios.ts';
 import { drive } from '../drive.ts';
@@ -60,6 +60,7 @@ const STUDIES: Readonly<Record<string, Study>> = {
   memory: benchMemory,
   regions: benchRegions,
   tables: benchTables,
+  keys: benchKeys,
   transactions: benchTransactions,
 };
 
@@ -85,6 +86,7 @@ const ABOUT: Readonly<Record<string, HelpText>> = {
   memory: 'The scenarios that hold the most memory, against their budget.',
   regions: 'What the number of Regions costs in CPU time.',
   tables: 'What the number of tables costs in CPU time.',
+  keys: 'What the keys written so far cost a quiet second, in CPU time.',
   transactions: 'What the size of a transaction costs in CPU time.',
   [SEEK]: 'What going back in time costs (takes minutes).',
   [INSPECT]: 'How long it takes to read and simulate a large imported cluster.',

@@ -3,7 +3,7 @@ import type { Result } from '../../base/result.ts';
 import { ok } from '../../base/result.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { regionsBench, tablesBench, transactionBench } from './scenarios.ts';
+import { KEYS_LOADED_US, keysBench, regionsBench, tablesBench, transactionBench } from './scenarios.ts';
 import type { Io } from '../io.ts';
 import { collectGarbage } from '../memory.ts';
 import type { Parts } from '../parts.ts';
@@ -14,7 +14,8 @@ import { cpuMs } from '../tasks.ts';
 /** By then every Region has its leader, and the clients have their routes. */
 const SETTLED_US = 3 * US_PER_S;
 
-type Case = readonly [name: string, scenario: ScenarioDoc];
+/** `fromUs`: what comes before it is not measured. */
+type Case = readonly [name: string, scenario: ScenarioDoc, fromUs?: number];
 
 /** What the number of Regions costs: CPU time under one load, and without any. */
 export const benchRegions = scaleBench(() => [
@@ -27,6 +28,12 @@ export const benchRegions = scaleBench(() => [
 export const benchTables = scaleBench(() => [
   ['20 tables', tablesBench(20)],
   ['200 tables', tablesBench(200)],
+]);
+
+/** What the keys that were written earlier cost in a quiet second. */
+export const benchKeys = scaleBench(() => [
+  ['after 1,000 keys', keysBench(1_000), KEYS_LOADED_US],
+  ['after 10,000 keys', keysBench(10_000), KEYS_LOADED_US],
 ]);
 
 /** What the size of a transaction costs, from its locks to its rows in a database. Each row fills a batch. */
@@ -49,12 +56,9 @@ async function compared(
   runs: number,
 ): Promise<Result<number>> {
   // With the last engine V8 would collect the shapes of its classes, and with them all compiled code: no round would be warm.
-  const kept = settled(cases[0][1], parts);
-  kept.advance(cases[0][1].untilUs);
+  const kept = playedTo(cases[0][1].untilUs, cases[0][1], parts);
   // The first round compiles the code and is not counted.
-  const [, ...rounds] = Array.from({ length: runs + 1 }, () =>
-    cases.map(([, scenario]) => cpuMsPerS(scenario, parts)),
-  );
+  const [, ...rounds] = Array.from({ length: runs + 1 }, () => cases.map((each) => cpuMsPerS(each, parts)));
   assert(kept.ended, 'an engine outlives the rounds');
   const rows = cases.map(([name], i) => {
     const ratios = rounds.map((round) => (round[i] ?? 0) / (round[i - 1] ?? 1));
@@ -81,18 +85,18 @@ async function compared(
   return ok(0);
 }
 
-function cpuMsPerS(scenario: ScenarioDoc, parts: Parts): number {
+function cpuMsPerS([, scenario, fromUs = SETTLED_US]: Case, parts: Parts): number {
   // Nobody pays for the garbage of the run before.
   collectGarbage();
-  const engine = settled(scenario, parts);
+  const engine = playedTo(fromUs, scenario, parts);
   const before = cpuMs();
   engine.advance(scenario.untilUs);
-  return ((cpuMs() - before) * US_PER_S) / (scenario.untilUs - SETTLED_US);
+  return ((cpuMs() - before) * US_PER_S) / (scenario.untilUs - fromUs);
 }
 
-function settled(scenario: ScenarioDoc, parts: Parts) {
+function playedTo(at: number, scenario: ScenarioDoc, parts: Parts) {
   const built = parts.createEngine(scenario, { history: false });
   const engine = must(built.ok ? built.value : null, 'an engine');
-  engine.advance(SETTLED_US);
+  engine.advance(at);
   return engine;
 }

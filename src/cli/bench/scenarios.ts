@@ -11,6 +11,7 @@ import { begin, commit, idleBank, intoMysql, seconds } from '../../scenario/libr
 import { scenarioOf } from '../../scenario/library/story.ts';
 import { DEFAULT_COUNTER } from '../../scenario/workloads/counter.ts';
 import { DEFAULT_MIXED } from '../../scenario/workloads/mixed.ts';
+import { DEFAULT_YCSB } from '../../scenario/workloads/ycsb.ts';
 import { AssertionError, must } from '../../base/assert.ts';
 
 const THREE_ZONES = [
@@ -138,6 +139,37 @@ export function tablesBench(count: number): ScenarioDoc {
       table: `t${second}`,
     })),
   };
+}
+
+/** By then the records of `keysBench` are loaded, and in Kafka. */
+export const KEYS_LOADED_US = 15 * US_PER_S;
+
+/** Loads so many records, and then writes 20 times a second. Kafka gets every key, and the second cluster a range without the records. */
+export function keysBench(records: number): ScenarioDoc {
+  const load = { threads: 100, records, fields: 1, fieldBytes: 8, startAtUs: seconds(3), operations: 1 };
+  const trickle = { threads: 1, keys: 10, thinkUs: 50 * US_PER_MS, readPercent: 0, valueBytes: 8 };
+  return scenarioOf({
+    id: 'bench-keys',
+    title: `A quiet cluster after ${records} keys`,
+    shows: '',
+    cluster: {
+      azs: THREE_ZONES,
+      stores: [{ az: 'az-1' }],
+      replicas: 1,
+      captures: [{ az: 'az-1' }],
+      recovery: { stores: 1, replicas: 1, az: 'az-3' },
+      changefeeds: [
+        { ...DEFAULT_CHANGEFEED, id: 'cf-1', startKey: 'v' },
+        { ...DEFAULT_CHANGEFEED, id: 'cf-2', sink: 'kafka://kafka-1:9092/changes?protocol=open-protocol' },
+      ],
+    },
+    config: DEFAULT_CONFIG,
+    workload: [
+      { ...DEFAULT_YCSB, kind: 'ycsb', id: 'load', ...load },
+      { ...DEFAULT_MIXED, kind: 'mixed', id: 'trickle', ...trickle },
+    ],
+    untilUs: KEYS_LOADED_US + seconds(30),
+  });
 }
 
 /** One transaction, after the 3 s in which a benchmark lets its cluster settle. It has reached the database by the end. */
