@@ -47,9 +47,9 @@ function ofOne(asker: ProcessId, awaited: AwaitedReply, at: Present, locks: Hold
       return ofLock(awaited.key, awaited.startTs, at, locks) ?? backoff(asker);
     case 'grant':
       return heaviest(
-        ...lockWaitsOf(at).map(({ startTs, key, holderTs }) =>
-          startTs === awaited.startTs ? ofLock(key, holderTs, at, locks) : null,
-        ),
+        ...lockWaitsOf(at)
+          .filter(({ startTs }) => startTs === awaited.startTs)
+          .map(({ key, holderTs }) => ofLock(key, holderTs, at, locks)),
       );
     case 'target':
       return ofTarget(asker, awaited, at);

@@ -87,9 +87,11 @@ function mergeInto(gaps: Interval[], gap: Interval, now: SimTime): void {
     if ((other.until ?? Infinity) < merged.from) break;
     if (!areAlike(other, merged)) continue;
     gaps.splice(i, 1);
+    const { startKey, endKey } = hullOf(other, merged);
     merged = {
       ...merged,
-      ...hullOf(other, merged),
+      startKey,
+      endKey,
       regions: [...new Set([...other.regions, ...merged.regions])].sort((a, b) => a - b),
       from: Math.min(other.from, merged.from),
       cause:

@@ -426,17 +426,19 @@ export class ServiceMeter {
 
 function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world: World): Interval {
   const process = world.process(client);
-  const keys = awaited ?? keysAt(encodeRawKey(key), process, world);
+  const { startKey, endKey, regions } = awaited ?? keysAt(encodeRawKey(key), process, world);
   // A waiter meets its lock again after each backoff or wake-up, so it was last seen there up to that long ago.
   const isLocked =
     lock !== null && 2 * (Math.min(world.now, lock.to + LOCK_SEEN_US) - lock.from) > world.now - at;
   return {
-    ...keys,
-    ...(isLocked && { lockedKey: lock.key }),
+    startKey,
+    endKey,
+    regions,
     zone: process.zone,
     from: at,
     until: null,
     cause: gapCauseOf(at, overtakenAt, world.now),
+    ...(isLocked && { lockedKey: lock.key }),
   };
 }
 

@@ -21,11 +21,11 @@ export function transactionsRow(world: World): TransactionsRow {
       .sort((a, b) => a.startTs - b.startTs)
       .slice(0, LISTED_MAX),
   ];
-  const met = open.flatMap(({ startTs }) =>
-    clients
-      .flatMap((client) => client.awaitedByTransaction(startTs) ?? [])
-      .flatMap((each) => (each.on === 'lock' ? { startTs, key: each.key, holderTs: each.startTs } : [])),
-  );
+  const met: LockWaitRow[] = [];
+  for (const { startTs } of open)
+    for (const each of clients.flatMap((client) => client.awaitedByTransaction(startTs) ?? []))
+      if (each.on === 'lock') met.push({ startTs, key: each.key, holderTs: each.startTs });
+  const listed = new Set(open.map(({ startTs }) => startTs));
   const stores = [...world.allProcesses()].filter((each) => isStore(each) && isUpstream(each));
   return {
     open,
@@ -34,18 +34,17 @@ export function transactionsRow(world: World): TransactionsRow {
         .lockRows()
         .filter(({ kind }) => isRunning(store) || kind !== 'memory'),
     ),
-    waits: [
-      ...waitsAtStores(world).filter(({ startTs }) => open.some((txn) => txn.startTs === startTs)),
-      ...met,
-    ],
+    waits: [...waitsAtStores(world).filter(({ startTs }) => listed.has(startTs)), ...met],
   };
 }
 
 export function waitsAtStores(world: World): LockWaitRow[] {
-  return [...world.allProcesses()]
-    .filter((each) => isStore(each) && isRunning(each))
-    .flatMap((store) => [...storeActor(store).lockWaiters()])
-    .map(({ message, lock }) => ({ startTs: message.startTs, key: lock.key, holderTs: lock.startTs }));
+  const waits: LockWaitRow[] = [];
+  for (const process of world.allProcesses())
+    if (isStore(process) && isRunning(process))
+      for (const { message, lock } of storeActor(process).lockWaiters())
+        waits.push({ startTs: message.startTs, key: lock.key, holderTs: lock.startTs });
+  return waits;
 }
 
 function isRunning({ health }: Process): boolean {
