@@ -179,7 +179,7 @@ describe('a snapshot', () => {
   it.each([
     ['its receiver is down', '2s kill process=store-2', '3.5s restart process=store-2'],
     ['its sender crashes', '2s kill process=store-3', '2.2s restart process=store-3'],
-    ['the link is cut', '2s fault id=f fault=partition-az az=az-1', '3.5s heal id=f'],
+    ['the link is cut', '2s fault id=f fault=partition-az az=az-1', '4s heal id=f'],
   ])('is sent again when %s', (_, ...script) => {
     const run = started(parsed(regionsOn([1, 3, 5], 1, 200)), '1s deleteStore store=1', ...script);
     expect(run.layoutAt(10).join().replace('*', '')).toBe('2 3 5');
