@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { engineOf } from '../engine/testing.ts';
@@ -92,4 +93,66 @@ test('encodeLink names the release only when asked', async () => {
   expect(valueOf(await encodeLink(STORY, undefined, null, { release: true }))).toBe(
     `#/first-light?r=${RELEASE}`,
   );
+});
+
+/** The other parameters belong to the run, its sender or a step of the course. */
+const NOT_OF_A_VIEW = ['question', 'r', 'fp'];
+const VIEW_PARAMS = [
+  't=1.5s',
+  'sel=region:3',
+  'tool=log',
+  'look=lesson',
+  'stop=2',
+  'stage=sorter',
+  'changefeed=feed-1',
+  'log=2',
+  'reader=reader-1',
+  'zone=az-1',
+  'curves=write-p99,lag',
+  'whole=true',
+  'break=R-SORT',
+  'vs=--off%20R-SORT',
+  'vary',
+  'point=own:5ms',
+  'clicks=2-3',
+  'edit',
+  'hunt',
+];
+
+test('every parameter of a view comes back through decodeLink and encodeLink, alone and with the others', async () => {
+  const rows = readFileSync('docs/reference/links.md', 'utf8').match(/^\| `[^|]*/gm) ?? [];
+  const documented = rows.flatMap((row) => row.match(/\w+/g) ?? []);
+  expect([...VIEW_PARAMS.map((param) => param.split('=')[0]), ...NOT_OF_A_VIEW]).toEqual(
+    expect.arrayContaining(documented),
+  );
+  for (const params of [...VIEW_PARAMS, VIEW_PARAMS.join('&')]) {
+    const { doc, view } = valueOf(await decodeLink(`#/first-light?${params}`));
+    expect(view, params).not.toEqual({ at: null, selection: null });
+    for (const each of [doc, { ...doc, title: 'Mine' }])
+      expect(valueOf(await decodeLink(valueOf(await encodeLink(each, view)))).view).toEqual(view);
+  }
+});
+
+test.each([
+  ['stop', 0],
+  ['stop', '2'],
+  ['look', 'story&seed=3'],
+  ['opens', 'whole=true'],
+  ['brokenRule', 'R-NONE'],
+  ['versus', 7],
+  ['vary', null],
+  ['clicks', [-1]],
+  ['clicks', {}],
+  ['seriesOn', 'lag'],
+  ['changefeed', 'a\nb'],
+  ['showsWholeRun', 'yes'],
+])('encodeLink refuses a view whose %s is %j', async (name, value) => {
+  expect(errorOf(await encodeLink(STORY, { at: null, selection: null, [name]: value }))).toBe(
+    `view.${name}: expected a value that decodeLink could return, got ${JSON.stringify(value)}`,
+  );
+});
+
+test('encodeLink leaves out defaults, and fields that no view has', async () => {
+  const view = { at: null, selection: null, clicks: [], showsWholeRun: false, mine: 1 };
+  expect(valueOf(await encodeLink(STORY, view))).toBe('#/first-light');
 });

@@ -1,5 +1,6 @@
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import { samePlain } from '../../base/same.ts';
 import { show } from '../../model/arguments.ts';
 import { isReleaseName, RELEASE } from '../../model/release.ts';
 import { withoutSecretsInText } from '../../model/secrets.ts';
@@ -326,11 +327,43 @@ export function viewpointParams(viewpoint: Viewpoint): string[] {
   ];
 }
 
+/**
+ * Checks the fields of a viewpoint from an untrusted caller. Each must come back from its parameter as it was given, so the reader of
+ * links is the only judge. A field that writes no parameter, such as an empty list or one that no viewpoint has, is left out.
+ */
+export function checkViewpoint({
+  at,
+  selection,
+  ...fields
+}: Pick<Viewpoint, 'at' | 'selection'> & Readonly<Record<string, unknown>>): Result<Viewpoint> {
+  let viewpoint: Viewpoint = { at, selection };
+  for (const [name, given] of Object.entries(fields)) {
+    const read = readBack({ ...NO_VIEWPOINT, [name]: given });
+    if (samePlain(read, NO_VIEWPOINT)) continue;
+    const kept = Object.entries(read ?? {}).find(([each]) => each === name);
+    if (!samePlain(kept?.[1], typeof given === 'string' ? withoutSecretsInText(given) : given))
+      return fail(`view.${name}: expected a value that decodeLink could return, got ${show(given)}`);
+    viewpoint = { ...viewpoint, [name]: given };
+  }
+  return ok(viewpoint);
+}
+
+/** Null if the viewpoint cannot be written, or a parameter of it cannot be read. */
+function readBack(viewpoint: Viewpoint): Viewpoint | null {
+  try {
+    const read = readParams(splitParams(viewpointParams(viewpoint).join('&')));
+    return read.ok && read.value.ignored.length === 0 ? read.value.viewpoint : null;
+  } catch {
+    // The writers trust their types, and throw on a value of another.
+    return null;
+  }
+}
+
 function varyParams({ vary, point }: Viewpoint): string[] {
-  if (vary === undefined) return [];
-  const param = (name: string, text: string) =>
-    text === '' ? name : `${name}=${escapeParam(withoutSecretsInText(text)).replace('%3A', ':')}`;
-  return [param('vary', vary), ...(point === undefined ? [] : [param('point', point)])];
+  return Object.entries({ vary, point }).flatMap(([name, text]) => {
+    if (text === undefined) return [];
+    return text === '' ? name : `${name}=${escapeParam(withoutSecretsInText(text)).replace('%3A', ':')}`;
+  });
 }
 
 function clicksParam({ clicks = [] }: Viewpoint): string[] {
