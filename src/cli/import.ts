@@ -2,8 +2,9 @@ import { fail } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
 import type { Args } from './args.ts';
 import type { Command } from './command.ts';
-import { printDocument, readImported, ZONE_LABEL_FLAG } from './inspect.ts';
+import { printInspected, ZONE_LABEL_FLAG } from './inspect.ts';
 import type { Io } from './io.ts';
+import type { Parts } from './parts.ts';
 
 export const IMPORT: Command = {
   name: 'import',
@@ -25,7 +26,7 @@ export const IMPORT: Command = {
 };
 
 /** `inspect --document --keep-names` for two files. */
-async function importCommand(args: Args, io: Io): Promise<Result<number>> {
+async function importCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const [what] = args.positional;
   if (what !== 'pd') return fail(`import: expected pd, got ${JSON.stringify(what)}`);
   const names: string[] = [];
@@ -35,6 +36,6 @@ async function importCommand(args: Args, io: Io): Promise<Result<number>> {
       return fail(`import pd: --${command}s is missing; expected a file with the JSON of pd-ctl ${command}`);
     names.push(name);
   }
-  const imported = await readImported(names, args, io);
-  return imported.ok ? printDocument(imported.value, true, io) : imported;
+  const prints = { as: 'document', keepNames: true } as const;
+  return printInspected(names, { zoneLabel: args.value('--zone-label'), plan: null, prints }, io, parts);
 }

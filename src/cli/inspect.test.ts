@@ -1,7 +1,11 @@
-import { expect, test } from 'vitest';
+import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
 import { exampleText } from '../dump/example.ts';
 import { changefeedText, importedFrom, sentencesOf } from '../dump/testing.ts';
 import { type InspectReport, inWords } from '../headless/inspect.ts';
+import { nodeIo } from './node-io.ts';
 import { cli } from './testing.ts';
 
 const files = { dump: exampleText(), changefeed: changefeedText('warning', 900), prose: 'hello' };
@@ -72,4 +76,45 @@ test('reads the short changefeed query of releases up to 6.1', async () => {
   const query =
     '{"state": "error", "tso": 432537600000000001, "checkpoint": "2022-04-15 05:20:00.000", "error": null}';
   expect((await cli(['inspect', 'query'], { files: { query } })).out).toContain('in the state `error`');
+});
+
+const MIB = 1_048_576;
+const padded = (mib: number, start = '') => `${start}${files.dump}${' '.repeat(mib * MIB)}`;
+/** The heap has room for 1 MiB of text. */
+const SMALL_HEAP = {
+  heapBytes: 25 * MIB,
+  files: { fits: padded(0.5), large: padded(1), '-': padded(1), chinese: padded(0.5, '中\n') },
+};
+
+test.each([
+  ['inspect large', 'large'],
+  ['inspect -', 'standard input'],
+  ['inspect fits fits', 'fits with 1 other file'],
+  ['inspect chinese', 'chinese'],
+  ['import pd --stores fits --regions large', 'large with 1 other file'],
+  ['sweep merge large', 'large'],
+])('%s refuses in one line what the heap cannot hold', async (line, named) => {
+  expect(await cli(line.split(' '), SMALL_HEAP)).toMatchObject({
+    code: 2,
+    out: '',
+    err: `raftide: ${named}: too large for a heap of 25 MiB; pass less text, or set NODE_OPTIONS=--max-old-space-size=4096\n`,
+  });
+});
+
+test('a text that may not fit is read on a thread, whose full heap is one line too', async () => {
+  expect((await cli(['inspect', 'fits'], SMALL_HEAP)).out).toBe((await inspect('dump')).out);
+  expect(await cli(['inspect', 'fits'], { ...SMALL_HEAP, fillsHeap: true })).toMatchObject({
+    code: 2,
+    err: expect.stringMatching(/^raftide: fits: too large for a heap of 25 MiB.*\n$/),
+  });
+});
+
+test('a file is refused by its size, and a stream once it has passed the bound', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'raftide-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const path = join(folder, 'sparse');
+  writeFileSync(path, '');
+  truncateSync(path, 200 * MIB);
+  for (const name of [path, '/dev/zero'])
+    expect(await nodeIo().readBytes(name, MIB)).toMatchObject({ isTooLarge: true });
 });

@@ -1,10 +1,10 @@
 import { fail, ok } from '../base/result.ts';
 import type { Result } from '../base/result.ts';
+import { decodeText } from '../base/text.ts';
 import { simulationOf } from '../dump/document/index.ts';
 import type { ImportedCluster } from '../dump/cluster.ts';
 import type { Plan } from '../dump/plan/index.ts';
 import { USD_PER_GB } from '../dump/questions/traffic.ts';
-import type { Reading } from '../dump/read/reading.ts';
 import { readText, TEXT_BYTES_MAX } from '../dump/read/text.ts';
 import { num, percent, size } from '../dump/words/figures.ts';
 import type { InspectReport } from '../headless/inspect.ts';
@@ -14,6 +14,8 @@ import type { Args, Flag } from './args.ts';
 import type { Command } from './command.ts';
 import { JSON_FLAG } from './flags.ts';
 import type { Io } from './io.ts';
+import { readLargeFiles, tooLarge, type LargeFile } from './large-files.ts';
+import type { Parts } from './parts.ts';
 import { table, wrap } from './table.ts';
 
 export const ZONE_LABEL_FLAG: Flag = {
@@ -49,55 +51,90 @@ export const INSPECT: Command = {
   run: inspectCommand,
 };
 
-/** What the files say together; `-` is standard input. */
-export async function readImported(
-  names: readonly string[],
-  args: Args,
-  io: Io,
-): Promise<Result<ImportedCluster>> {
-  const readings: Reading[] = [];
-  for (const name of names) {
-    const file = await io.readFile(name, TEXT_BYTES_MAX);
-    if ('problem' in file) return fail(`${name}: ${file.problem}`);
-    readings.push(readText(name, file.text));
-  }
-  return importByLabel(readings, args.value('--zone-label'), '--zone-label');
+/** Files of a real cluster, and what to print of them. */
+export interface InspectTask {
+  readonly kind: 'inspect';
+  readonly files: readonly LargeFile[];
+  readonly zoneLabel: string | null;
+  readonly plan: string | null;
+  readonly prints:
+    | { readonly as: 'text' | 'json'; readonly price: number }
+    | { readonly as: 'document'; readonly keepNames: boolean };
 }
 
-/** The scenario goes to stdout; what it does not carry over goes to stderr. */
-export async function printDocument(
-  imported: ImportedCluster,
-  keepNames: boolean,
+/** `notes` say what a document does not carry over. */
+export type InspectAnswer = Result<{ readonly out: string; readonly notes: readonly string[] }>;
+
+/**
+ * Bytes of heap for a byte of text. The smallest `--max-old-space-size` that a text passes gives about 1 for a log without warnings,
+ * 2 to 3 for the JSON of pd-ctl, and 20 for a table of peers. This leaves room for denser texts.
+ */
+const HEAP_PER_BYTE_MAX = 100;
+
+/** Prints what the files say together; `-` is standard input. */
+export async function printInspected(
+  names: readonly string[],
+  wanted: Omit<InspectTask, 'kind' | 'files'>,
   io: Io,
-  plan?: Plan,
+  parts: Parts,
 ): Promise<Result<number>> {
+  const { heapBytes } = parts;
+  const files = await readLargeFiles(names, { fileBytes: TEXT_BYTES_MAX, heapBytes }, io);
+  if (!files.ok) return files;
+  const task: InspectTask = { kind: 'inspect', files: files.value, ...wanted };
+  const bytes = files.value.reduce((sum, file) => sum + file.bytes.length, 0);
+  // A full heap ends only its own thread, so a text that may not fit is read on another.
+  const answer =
+    bytes * HEAP_PER_BYTE_MAX <= heapBytes
+      ? doInspect(task)
+      : await parts.inFreshThread(task).catch((error: unknown) => {
+          if (!isOutOfMemory(error)) throw error;
+          return fail(tooLarge(names, heapBytes));
+        });
+  if (!answer.ok) return answer;
+  for (const note of answer.value.notes) io.err(`note: ${note}\n`);
+  await io.out(`${answer.value.out}\n`);
+  return ok(0);
+}
+
+function isOutOfMemory(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY';
+}
+
+export function doInspect({ files, zoneLabel, plan: steps, prints }: InspectTask): InspectAnswer {
+  const readings = files.map(({ name, bytes }) => readText(name, decodeText(bytes)));
+  const imported = importByLabel(readings, zoneLabel, '--zone-label');
+  if (!imported.ok) return imported;
+  const plan = steps === null ? null : planBy(imported.value, steps, '--plan');
+  if (plan?.ok === false) return plan;
+  if (prints.as === 'document') return asDocument(imported.value, prints.keepNames, plan?.value);
+  const report = inspectReport(imported.value, prints.price, plan?.value);
+  if (!report.ok) return report;
+  return ok({ out: prints.as === 'json' ? JSON.stringify(report.value) : asText(report.value), notes: [] });
+}
+
+function asDocument(imported: ImportedCluster, keepNames: boolean, plan?: Plan): InspectAnswer {
   const problems = imported.readings.flatMap((reading) => reading.problems);
   const made = simulationOf(imported, { keepNames, plan });
   if (made.scenario === null) {
     const names = imported.readings.map(({ name }) => name).join(', ');
     return fail(problems[0] === undefined ? `${names}: ${inWords(made.why)}` : inWords(problems[0]));
   }
-  for (const note of [...problems, ...made.notes]) io.err(`note: ${inWords(note)}\n`);
-  await io.out(`${JSON.stringify(toSparse(made.scenario), null, 2)}\n`);
-  return ok(0);
+  const notes = [...problems, ...made.notes].map((note) => inWords(note));
+  return ok({ out: JSON.stringify(toSparse(made.scenario), null, 2), notes });
 }
 
 /** The facts in what a real cluster says of itself. A broken cluster is no failure of the command. */
-async function inspectCommand(args: Args, io: Io): Promise<Result<number>> {
+async function inspectCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const price = args.value('--price') ?? String(USD_PER_GB);
   if (!/^\d{0,6}\.?\d{1,6}$/.test(price))
     return fail(`--price: expected dollars a GB, such as 0.02, got ${JSON.stringify(price)}`);
   if (args.has('--keep-names') && !args.has('--document')) return fail('--keep-names: needs --document');
-  const imported = await readImported(args.positional, args, io);
-  if (!imported.ok) return imported;
-  const text = args.value('--plan');
-  const plan = text === null ? null : planBy(imported.value, text, '--plan');
-  if (plan?.ok === false) return plan;
-  if (args.has('--document')) return printDocument(imported.value, args.has('--keep-names'), io, plan?.value);
-  const report = inspectReport(imported.value, Number(price), plan?.value);
-  if (!report.ok) return report;
-  await io.out(`${args.has('--json') ? JSON.stringify(report.value) : asText(report.value)}\n`);
-  return ok(0);
+  const prints: InspectTask['prints'] = args.has('--document')
+    ? { as: 'document', keepNames: args.has('--keep-names') }
+    : { as: args.has('--json') ? 'json' : 'text', price: Number(price) };
+  const wanted = { zoneLabel: args.value('--zone-label'), plan: args.value('--plan'), prints };
+  return printInspected(args.positional, wanted, io, parts);
 }
 
 function asText({ summary, problems, sections, plan }: InspectReport): string {

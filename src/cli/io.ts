@@ -13,6 +13,8 @@ export interface Io {
   readonly errIsTerminal: boolean;
   /** Text of a file, or why it cannot be read in a few words. */
   readFile(path: string, maxBytes: number): Promise<{ readonly text: string } | { readonly problem: string }>;
+  /** Like `readFile`, but outside the heap, and not decoded. */
+  readBytes(path: string, maxBytes: number): Promise<{ readonly bytes: Uint8Array } | ReadProblem>;
   /** Makes the folders that are missing; what went wrong in a few words, or null. */
   writeFile(path: string, text: string): Promise<string | null>;
   /** Tries whether a file can be written, and leaves its contents alone; what went wrong, or null. */
@@ -33,6 +35,11 @@ export interface Io {
    * that shells give them. Absent where the command does not own the process.
    */
   readonly onInterrupt?: (listener: (code: number) => void) => () => void;
+}
+
+interface ReadProblem {
+  readonly problem: string;
+  readonly isTooLarge?: true;
 }
 
 /** Standard output cannot be written, as on a full disk. It ends the command with one line. */

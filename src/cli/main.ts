@@ -14,6 +14,9 @@ import { tuneCollector } from './memory.ts';
 import { processIo } from './node-io.ts';
 import type { Parts } from './parts.ts';
 
+/** V8's limit includes at least this for new objects, on top of `--max-old-space-size`. */
+const YOUNG_BYTES = 48 * 1_048_576;
+
 /** The composition root of the headless runner: the real engine, checks, files and clock. */
 const PARTS: Parts = {
   // Whoever gives Node more memory wants a larger run.
@@ -25,6 +28,7 @@ const PARTS: Parts = {
     const report = runScriptText(name, text);
     return { ...report, differences: report.differences.map(formatDifference) };
   },
+  heapBytes: getHeapStatistics().heap_size_limit - YOUNG_BYTES,
   cpus: availableParallelism(),
   runTasks: (tasks, jobs, onAnswer, stop) => runTasks(new URL(import.meta.url), tasks, jobs, onAnswer, stop),
   inFreshThread: (task) => inFreshThread(new URL(import.meta.url), task),

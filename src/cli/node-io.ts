@@ -1,3 +1,4 @@
+import { createReadStream } from 'node:fs';
 import { access, appendFile, constants, mkdir, readdir, readFile, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { performance } from 'node:perf_hooks';
@@ -61,7 +62,11 @@ export function nodeIo(stdout: Writable = process.stdout, stderr: Writable = pro
     err: (text) => void stderr.write(text),
     redraw: (line) => void stderr.write(`\r\u001b[2K${line}`),
     errIsTerminal: 'isTTY' in stderr && stderr.isTTY === true,
-    readFile: readTextFile,
+    async readFile(path, maxBytes) {
+      const file = await readBytes(path, maxBytes);
+      return 'problem' in file ? file : { text: decodeText(file.bytes) };
+    },
+    readBytes,
     writeFile: (path, text) => inItsFolder(path, () => writeFile(path, text)),
     probeFile: (path) => inItsFolder(path, () => appendFile(path, '')),
     makeFolder,
@@ -95,26 +100,26 @@ async function makeFolder(path: string): ReturnType<Io['makeFolder']> {
   }
 }
 
-async function readInput(maxBytes: number): ReturnType<Io['readFile']> {
+async function readStream(stream: AsyncIterable<Buffer>, maxBytes: number): ReturnType<Io['readBytes']> {
   const chunks: Buffer[] = [];
   let size = 0;
-  for await (const chunk of process.stdin as AsyncIterable<Buffer>) {
+  for await (const chunk of stream) {
     size += chunk.length;
-    if (size > maxBytes) return { problem: `at most ${maxBytes} bytes are read` };
+    if (size > maxBytes) return { problem: `at most ${maxBytes} bytes are read`, isTooLarge: true };
     chunks.push(chunk);
   }
-  return { text: decodeText(Buffer.concat(chunks)) };
+  return { bytes: Buffer.concat(chunks) };
 }
 
-async function readTextFile(
-  path: string,
-  maxBytes: number,
-): Promise<{ readonly text: string } | { readonly problem: string }> {
+async function readBytes(path: string, maxBytes: number): ReturnType<Io['readBytes']> {
   try {
-    if (path === '-') return await readInput(maxBytes);
-    const { size } = await stat(path);
-    if (size > maxBytes) return { problem: `${size} bytes, at most ${maxBytes} are read` };
-    return { text: decodeText(await readFile(path)) };
+    if (path === '-') return await readStream(process.stdin, maxBytes);
+    const file = await stat(path);
+    // A pipe, such as `<(pd-ctl region)`, has no size.
+    if (!file.isFile()) return await readStream(createReadStream(path), maxBytes);
+    if (file.size > maxBytes)
+      return { problem: `${file.size} bytes, at most ${maxBytes} are read`, isTooLarge: true };
+    return { bytes: await readFile(path) };
   } catch (error) {
     return { problem: READ_PROBLEMS[codeOf(error)] ?? `cannot be read (${codeOf(error)})` };
   }

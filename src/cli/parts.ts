@@ -62,6 +62,8 @@ export interface Parts {
   inFreshThread<T extends Task>(task: T): Promise<AnswerOf<T>>;
   /** A thread that stays for many jobs of a hunt. */
   readonly startThread: () => Thread;
+  /** The most that a thread's heap can keep alive. */
+  readonly heapBytes: number;
   /** Threads that the machine runs at once. */
   readonly cpus: number;
   /** Does tasks on up to `jobs` threads; `onAnswer` hears of them in order, and ends the work with false, as `stop` does. */

@@ -17,6 +17,7 @@ const parts: Parts = {
   startThread: () => {
     throw new Error('no thread is needed');
   },
+  heapBytes: 2 ** 32,
   cpus: 1,
   runTasks: () => Promise.resolve(),
   describe: describeRecord,
@@ -31,6 +32,7 @@ test('the expression is told to whoever runs the command', async () => {
     redraw: () => undefined,
     outIsClosed: () => false,
     errIsTerminal: false,
+    readBytes: () => Promise.resolve({ problem: 'there is no such file' }),
     readFile: () => Promise.resolve({ problem: 'there is no such file' }),
     writeFile: () => Promise.resolve(null),
     probeFile: () => Promise.resolve(null),

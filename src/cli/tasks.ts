@@ -10,6 +10,7 @@ import type { PointAnswer } from '../model/trade-off.ts';
 import type { FuzzReport, RuleId } from '../raft/fuzz.ts';
 import { fuzz } from '../raft/fuzz.ts';
 import { benchRaft } from './bench/raft.ts';
+import { doInspect, type InspectAnswer, type InspectTask } from './inspect.ts';
 import type { BenchFigure } from './parts.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
@@ -61,7 +62,8 @@ export type SweepAnswer = Result<Trial>;
 export type ExhibitAnswer = Result<Shown>;
 
 /** A piece of long work that another thread can do: plain data there and back. */
-export type Task = FuzzTask | SweepTask | ExhibitTask | HuntTask | LayoutTask | PointTask | RaftBenchTask;
+export type Task =
+  FuzzTask | SweepTask | ExhibitTask | HuntTask | LayoutTask | PointTask | RaftBenchTask | InspectTask;
 export type AnswerOf<T extends Task> = T extends FuzzTask
   ? FuzzReport
   : T extends RaftBenchTask
@@ -74,7 +76,9 @@ export type AnswerOf<T extends Task> = T extends FuzzTask
           ? LayoutAnswer
           : T extends PointTask
             ? PointAnswer
-            : SweepAnswer;
+            : T extends InspectTask
+              ? InspectAnswer
+              : SweepAnswer;
 
 /** Does one task on this thread. */
 export function doTask<T extends Task>(task: T): AnswerOf<T>;
@@ -92,6 +96,8 @@ export function doTask(task: Task): AnswerOf<Task> {
       return playLayoutJob(task.job);
     case 'point':
       return playPoint(task.scenario);
+    case 'inspect':
+      return doInspect(task);
     case 'sweep':
       return doSweep(task);
   }

@@ -166,6 +166,9 @@ export async function cli(
     script?: ConstructorParameters<typeof FakeEngine>[1];
     build?: string;
     real?: boolean;
+    heapBytes?: number;
+    /** A thread that inspects runs out of memory. */
+    fillsHeap?: boolean;
     /** Ctrl-C comes when so many tasks are done. */
     interruptAfter?: number;
   } = {},
@@ -194,6 +197,14 @@ export async function cli(
           ? { problem: 'there is no such file' }
           : { text: options.files[path] },
       ),
+    readBytes: (path, maxBytes) => {
+      const text = options.files?.[path];
+      if (text === undefined) return Promise.resolve({ problem: 'there is no such file' });
+      const bytes = new TextEncoder().encode(text);
+      return Promise.resolve(
+        bytes.length > maxBytes ? { problem: 'is too large', isTooLarge: true } : { bytes },
+      );
+    },
     writeFile: (path, text) => {
       written[path] = text;
       return Promise.resolve(null);
@@ -222,6 +233,10 @@ export async function cli(
       differences: text === 'bad' ? [`${name}:3: differs`] : [],
     }),
     inFreshThread: <T extends Task>(task: T) => {
+      if (task.kind === 'inspect')
+        return options.fillsHeap === true
+          ? Promise.reject(Object.assign(new Error('out of memory'), { code: 'ERR_WORKER_OUT_OF_MEMORY' }))
+          : Promise.resolve(doTask<T>(task));
       if (task.kind !== 'raft-bench') throw new Error('only rows of the benchmark are measured so');
       const figure = { name: `raft: ${task.row}`, value: 1_000, unit: 'entries/s', etcd: null, raftRs: null };
       return Promise.resolve(figure as AnswerOf<T>);
@@ -233,6 +248,7 @@ export async function cli(
       },
       close: () => Promise.resolve(),
     }),
+    heapBytes: options.heapBytes ?? 2 ** 32,
     cpus: 1,
     runTasks: async (tasks, _jobs, onAnswer, stop) => {
       let done = 0;

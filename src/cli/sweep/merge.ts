@@ -1,8 +1,10 @@
 import { must } from '../../base/assert.ts';
 import type { Result } from '../../base/result.ts';
 import { fail, ok } from '../../base/result.ts';
+import { decodeText } from '../../base/text.ts';
 import type { Args } from '../args.ts';
 import type { Io } from '../io.ts';
+import { readLargeFiles } from '../large-files.ts';
 import type { SweepReport } from '../../headless/sweep-report.ts';
 import { firstSeed, seedCount, Totals, WHOLE } from '../../headless/sweep-report.ts';
 import { exitCodeOf, failureText, summaryText } from './text.ts';
@@ -17,13 +19,18 @@ interface Piece {
 }
 
 /** `sweep merge`: prints what the whole sweep would, from the reports of its shards. */
-export async function merge(paths: readonly string[], args: Args, io: Io): Promise<Result<number>> {
+export async function merge(
+  paths: readonly string[],
+  args: Args,
+  io: Io,
+  heapBytes: number,
+): Promise<Result<number>> {
   if (paths.length === 0) return fail('sweep merge: expected the files that `sweep --json` wrote');
+  const files = await readLargeFiles(paths, { fileBytes: FILE_BYTES, heapBytes }, io);
+  if (!files.ok) return files;
   const pieces: Piece[] = [];
-  for (const path of paths) {
-    const file = await io.readFile(path, FILE_BYTES);
-    if ('problem' in file) return fail(`${path}: ${file.problem}`);
-    const read = piecesIn(path === '-' ? 'standard input' : path, file.text);
+  for (const { name, bytes } of files.value) {
+    const read = piecesIn(name === '-' ? 'standard input' : name, decodeText(bytes));
     if (!read.ok) return read;
     for (const piece of read.value) pieces.push(piece);
   }

@@ -71,7 +71,7 @@ async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<number>> 
     );
     if (flag !== undefined)
       return fail(`sweep merge: no flag ${flag} here; there are only --json and --strict`);
-    return merge(rest, args, io);
+    return merge(rest, args, io, parts.heapBytes);
   }
   if (rest.length > 0) return fail(`sweep: too much: ${JSON.stringify(rest.at(-1))}; it takes one scenario`);
   const printing = wantsJob(args);

@@ -1,0 +1,64 @@
+import { fail, ok } from '../base/result.ts';
+import type { Result } from '../base/result.ts';
+import type { Io } from './io.ts';
+
+const MIB = 1_048_576;
+/** What the program itself keeps on the heap. */
+const PROGRAM_BYTES = 24 * MIB;
+
+export interface LargeFile {
+  readonly name: string;
+  readonly bytes: Uint8Array;
+}
+
+interface Room {
+  /** The most that one file may have, in any heap. */
+  readonly fileBytes: number;
+  readonly heapBytes: number;
+}
+
+/**
+ * Reads files whose texts must fit into the heap together. A file that is larger than the room left is refused unread, and a pipe once
+ * it has passed that size. No more is asked, since a log without warnings needs no more.
+ */
+export async function readLargeFiles(
+  names: readonly string[],
+  { fileBytes, heapBytes }: Room,
+  io: Io,
+): Promise<Result<LargeFile[]>> {
+  const files: LargeFile[] = [];
+  let left = Math.max(0, heapBytes - PROGRAM_BYTES);
+  for (const name of names) {
+    const file = await io.readBytes(name, Math.min(left, fileBytes));
+    const refused = () => fail(tooLarge(names.slice(0, files.length + 1), heapBytes));
+    if ('problem' in file)
+      return file.isTooLarge === true && left < fileBytes ? refused() : fail(`${name}: ${file.problem}`);
+    left -= decodedSize(file.bytes);
+    if (left < 0) return refused();
+    files.push({ name, bytes: file.bytes });
+  }
+  return ok(files);
+}
+
+/** V8 keeps a string in one byte a character only if all of it is Latin-1. A single string that is too large ends every thread. */
+function decodedSize(bytes: Uint8Array): number {
+  // UTF-16 has that size already, and the mark of UTF-8 is dropped.
+  if ((bytes[0] ?? 0) >= 0xfe) return bytes.length;
+  let characters = 0;
+  let width = 1;
+  for (let i = bytes[0] === 0xef && bytes[1] === 0xbb ? 3 : 0; i < bytes.length; i++) {
+    const byte = bytes[i] ?? 0;
+    if (byte < 0x80 || byte >= 0xc0) characters++;
+    if (byte >= 0xc4) width = 2;
+  }
+  return characters * width;
+}
+
+/** The line for files that do not fit into the heap. */
+export function tooLarge(names: readonly string[], heapBytes: number): string {
+  const last = names.at(-1) === '-' ? 'standard input' : names.at(-1);
+  const others = names.length === 2 ? '1 other file' : `${names.length - 1} other files`;
+  const mib = Math.round(heapBytes / MIB);
+  const more = Math.max(4_096, 2 * mib);
+  return `${last}${names.length > 1 ? ` with ${others}` : ''}: too large for a heap of ${mib} MiB; pass less text, or set NODE_OPTIONS=--max-old-space-size=${more}`;
+}
