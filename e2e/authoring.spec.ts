@@ -1,4 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { must } from '../src/base/assert.ts';
+import { orThrow } from '../src/model/arguments.ts';
+import { libraryDoc } from '../src/scenario/library/index.ts';
+import { decodeLink, encodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
 import { act, copiedBy, expect, freshTest, open, openAt, openTool, seek, test } from './helpers.ts';
 import { tabTo } from './keys.ts';
@@ -113,4 +117,35 @@ freshTest('no way of leaving the form loses typed words', async ({ page }) => {
   await page.goto('about:blank');
   await open(page, link.replace(/&tool=\w+/, ''));
   await expect(page.locator('[data-caption]')).toHaveText('In the link.');
+});
+
+freshTest('a caption whose event does not come stays in the link, and can be rebound', async ({ page }) => {
+  const link = await encodeLink(
+    {
+      ...must(libraryDoc('a-store-dies'), 'a story'),
+      id: 'mine',
+      untilUs: 3_000_000,
+      commands: [{ at: 1_000_000, do: 'kill', process: 'store-2' }],
+      beats: [
+        { id: 'caption-1', on: { at: 500_000 }, caption: 'All is well.' },
+        { id: 'caption-2', on: { kind: 'process.paused', nth: 1 }, caption: 'A new leader.' },
+      ],
+    },
+    { at: null, selection: null, look: 'lesson' },
+  );
+  await open(page, orThrow(link));
+  await expect(page.getByRole('alert')).toContainText('“A new leader.”');
+  await seek(page, '2.8s');
+  await page.evaluate(() => window.raftide.select('region:2'));
+  const script = await openTool(page, 'Script');
+  await expect(script).toContainText('does not happen in this run');
+  const copied = async () =>
+    orThrow(await decodeLink(await copiedBy(page, page.getByRole('button', { name: 'Copy link' })))).doc
+      .beats;
+  expect((await copied())[1]).toMatchObject({ caption: 'A new leader.', on: { kind: 'process.paused' } });
+  await script.getByRole('button', { name: 'Rebind caption 2' }).click();
+  await script.getByRole('button', { name: /becomes leader/ }).click();
+  await expect(script).toContainText('election no. 2 of Region 2');
+  await expect(page.getByRole('alert')).toBeHidden();
+  expect((await copied())[1]).toMatchObject({ caption: 'A new leader.', on: { role: 'leader', nth: 2 } });
 });

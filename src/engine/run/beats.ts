@@ -2,6 +2,7 @@ import { samePlain } from '../../base/same.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import { matchesPattern } from '../../scenario/document/captions.ts';
 import type { Beat } from '../../scenario/document/document.ts';
 import type { Caption } from '../api.ts';
 
@@ -59,20 +60,14 @@ export class Beats {
   }
 
   /** Returns the captions whose event this record is. */
-  observe({ at, by, event }: TraceRecord): readonly Seen[] {
+  observe(record: TraceRecord): readonly Seen[] {
+    const { at, event } = record;
     if (this.kinds.size === 0 || !this.kinds.has(event.kind)) return NONE;
     const known = this.seen.length;
     for (let i = 0; i < this.cues.length; i++) {
       const { id, on } = this.cues[i] as Cue;
       const count = this.matches[i] as number;
-      if (count === on.nth || on.kind !== event.kind) continue;
-      if (on.region !== undefined && !('region' in event && event.region === on.region)) continue;
-      if (
-        on.process !== undefined &&
-        by !== on.process &&
-        !('process' in event && event.process === on.process)
-      )
-        continue;
+      if (count === on.nth || !matchesPattern(on, record)) continue;
       this.matches[i] = count + 1;
       if (count + 1 === on.nth) this.seen = [...this.seen, { id, at }];
     }

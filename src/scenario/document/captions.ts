@@ -1,6 +1,7 @@
 import type { CaptionTimes } from '../../model/experiment.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
 import { aftermathUs, isContinuation } from './continuation.ts';
 import type { Beat, ScenarioDoc } from './document.ts';
 
@@ -18,6 +19,22 @@ export function newCaptionId(beats: readonly Beat[]): string {
   let number = beats.length + 1;
   while (ids.has(`${ADDED}${number}`)) number++;
   return `${ADDED}${number}`;
+}
+
+/** The events that a caption counts. */
+export type EventPattern = Omit<Extract<Beat['on'], { kind: unknown }>, 'nth'>;
+
+/** Narrower than the log's filters, which also show what merely touches a Region or a process. */
+export function matchesPattern(
+  { kind, region, process, role }: EventPattern,
+  { by, event }: TraceRecord,
+): boolean {
+  return (
+    event.kind === kind &&
+    (region === undefined || ('region' in event && event.region === region)) &&
+    (process === undefined || by === process || ('process' in event && event.process === process)) &&
+    (role === undefined || ('role' in event && event.role === role))
+  );
 }
 
 /** When a caption was shown; null while that is not known. */

@@ -283,6 +283,8 @@ export interface Beat {
         readonly region?: number;
         /** Only events of this process match, such as `store-1`. */
         readonly process?: string;
+        /** Only a change to this Raft role matches. With `raft.role-changed`, `nth` then counts elections. */
+        readonly role?: 'leader';
       };
   /** What it points at in a lesson, such as `store:2` or `region:3`. The phrase between `**` and `**` in the caption is then highlighted too. */
   readonly points?: string;

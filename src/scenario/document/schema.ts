@@ -197,6 +197,8 @@ const reference = scalar(
   { type: 'string', pattern: SELECTION.source },
 );
 
+const beatRole = oneOf(['leader']);
+
 const beat = section({
   id: name,
   caption: text(),
@@ -207,6 +209,7 @@ const beat = section({
       nth: or(count, 1),
       region: v.exactOptional(numberId),
       process: v.exactOptional(name),
+      role: v.exactOptional(beatRole),
     }),
   ]),
   points: v.exactOptional(reference),

@@ -1,29 +1,33 @@
 import { Trash2 } from 'lucide-react';
+import { useRef, useState } from 'react';
 import { fail, ok } from '../../base/result.ts';
 import { formatMoment, parseDuration } from '../../model/time.ts';
 import { momentOf } from '../../scenario/document/captions.ts';
 import type { Beat } from '../../scenario/document/document.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import { asLine } from '../base/server-name.ts';
-import { withEditedCaption, type Telling } from '../state/authoring.ts';
+import { withEditedCaption, withReboundCaption, type Telling } from '../state/authoring.ts';
 import { buttonWords } from '../state/command-words.ts';
 import { usePage, useUi } from '../state/context.ts';
+import { isUntouched, missedStops } from '../state/lesson.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { PointsField } from './points-field.tsx';
 import { retell } from './retell.ts';
 import { TextField } from './text-field.tsx';
+import type { Bindings, Offer } from './use-bindings.ts';
 
 interface Props {
   readonly beat: Beat;
   /** The caption that its button leads to. */
   readonly next: Beat | undefined;
   readonly number: number;
+  readonly bindings: Bindings;
   readonly remove: () => void;
 }
 
 /** Edits one caption. */
-export function CaptionLine({ beat, next, number, remove }: Props) {
+export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   const page = usePage();
   const { id, on } = beat;
   const untilUs = useUi((state) => state.untilUs);
@@ -36,6 +40,13 @@ export function CaptionLine({ beat, next, number, remove }: Props) {
   const commands = useUi((state) => state.commands);
   const marks = useUi((state) => state.marks);
   const known = momentOf(beat, marks);
+  const isMissed = useUi(
+    (state) =>
+      state.lesson !== null &&
+      isUntouched(state.lesson.run, state) &&
+      missedStops(state.lesson).some((stop) => stop.id === id),
+  );
+  const unreached = isMissed ? say.author.never : say.author.notYet;
   const nextAt = next === undefined ? null : momentOf(next, marks);
   const toNext =
     known === null || nextAt === null ? '' : asLine(withIds(buttonWords(commands, known, nextAt)));
@@ -54,13 +65,13 @@ export function CaptionLine({ beat, next, number, remove }: Props) {
           <>
             <span className="num text-2xs leading-[15px] break-words">
               {say.author.bound(
-                on.kind,
+                on.role === undefined ? on.kind : say.author.election,
                 on.nth,
                 `${on.region === undefined ? '' : say.author.ofRegion(on.region)}${on.process === undefined ? '' : say.author.ofProcess(on.process)}`,
               )}
             </span>
-            <span className="num text-2xs text-ink-3">
-              {known === null ? say.author.notYet : formatMoment(known)}
+            <span className={`num text-2xs ${isMissed ? 'text-warn' : 'text-ink-3'}`}>
+              {known === null ? unreached : formatMoment(known)}
             </span>
           </>
         )}
@@ -94,6 +105,7 @@ export function CaptionLine({ beat, next, number, remove }: Props) {
             className="field w-0 flex-1 text-2xs"
           />
         </label>
+        <Rebind id={id} number={number} bindings={bindings} />
       </div>
       <button
         type="button"
@@ -105,5 +117,49 @@ export function CaptionLine({ beat, next, number, remove }: Props) {
         <Trash2 size={14} />
       </button>
     </li>
+  );
+}
+
+/** Binds a caption to the playhead's moment or to a turning point, and keeps its words. */
+function Rebind({ id, number, bindings }: { id: string } & Pick<Props, 'number' | 'bindings'>) {
+  const page = usePage();
+  const toggle = useRef<HTMLButtonElement>(null);
+  const [isOpen, setOpen] = useState(false);
+  const { moment, events, whyNot } = bindings;
+  const bind = async (offer: Offer) => {
+    setOpen(false);
+    toggle.current?.focus();
+    const { marks } = page.store.getState();
+    const done = await retell(page, (telling) => ok(withReboundCaption(telling, id, offer, marks)));
+    if (!done.ok) page.controller.toast('problem', done.error);
+  };
+  return (
+    <>
+      <button
+        ref={toggle}
+        type="button"
+        className="btn btn-ghost text-2xs"
+        aria-label={say.author.rebindCaption(number)}
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {say.author.rebind}
+      </button>
+      {isOpen && (
+        <fieldset aria-label={say.author.bind} className="flex w-full min-w-0 flex-wrap items-center gap-1">
+          {[moment, ...events].map((offer) => (
+            <button
+              key={offer.words}
+              type="button"
+              className="btn h-auto max-w-full py-1 text-left text-2xs whitespace-normal"
+              onClick={() => void bind(offer)}
+            >
+              {offer.words}
+            </button>
+          ))}
+          {whyNot !== null && <p className="text-2xs text-ink-2">{say.author.noAnchor[whyNot]}</p>}
+        </fieldset>
+      )}
+    </>
   );
 }

@@ -1,25 +1,27 @@
-import { useEffect, useRef, useState } from 'react';
-import { fail, ok, type Result } from '../../base/result.ts';
+import { useRef, useState } from 'react';
+import { ok } from '../../base/result.ts';
+import { samePlain } from '../../base/same.ts';
 import type { EntityRef } from '../../model/inspection.ts';
-import { formatMoment } from '../../model/time.ts';
-import { lastEventOf, pointsOf, withCaption, type Anchor, type NoAnchor } from '../state/authoring.ts';
+import { pointsOf, withCaption } from '../state/authoring.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { say, tellEvent } from '../strings/index.ts';
+import { say } from '../strings/index.ts';
 import { PointsField } from './points-field.tsx';
 import { retell } from './retell.ts';
+import type { Bindings, Offer } from './use-bindings.ts';
 import { draftAt, setDraft, useDraft } from './use-draft.ts';
 
 /** Writes a caption for the playhead's moment and the selection. */
-export function NewCaption({ story }: { story: string }) {
+export function NewCaption({ story, bindings }: { story: string; bindings: Bindings }) {
   const page = usePage();
   const { controller, store } = page;
   const field = useRef<HTMLTextAreaElement>(null);
   const isOpening = useUi(({ opening }) => opening !== null);
   const draftKey = `${story}/new`;
   const caption = useDraft(draftKey) ?? '';
-  const [toEvent, setToEvent] = useState(false);
-  const { cursor, playing, selection } = useUi((state) => ({
-    cursor: Math.floor(state.shownAt),
+  const { moment, events, whyNot } = bindings;
+  const [picked, pick] = useState<Offer['on'] | null>(null);
+  const bound = events.find(({ on }) => samePlain(on, picked)) ?? moment;
+  const { playing, selection } = useUi((state) => ({
     playing: state.playing,
     selection: state.selection,
   }));
@@ -28,38 +30,24 @@ export function NewCaption({ story }: { story: string }) {
     null,
   );
   const points = chosen?.selection === selection ? chosen.points : pointsOf(selection);
-  const anchor = useAnchor(cursor, selection, playing || isOpening);
   const submit = async () => {
-    const bound = toEvent && anchor.ok ? anchor.value : null;
     const added = {
       caption: caption.trim(),
-      on: bound?.on ?? { at: cursor },
+      on: bound.on,
       ...(points !== undefined && { points }),
     };
     const { marks } = store.getState();
     setDraft(draftKey, null);
-    setToEvent(false);
+    pick(null);
     // The button is disabled now, and would drop the focus.
     field.current?.focus();
     const done = await retell(page, (telling) =>
-      ok({ ...telling, beats: withCaption(telling.beats, added, bound?.at ?? cursor, marks) }),
+      ok({ ...telling, beats: withCaption(telling.beats, added, bound.at, marks) }),
     );
     if (done.ok) return;
     setDraft(draftKey, caption + (draftAt(draftKey) ?? ''));
     controller.toast('problem', done.error);
   };
-  const choice = (event: boolean, words: string) => (
-    <label className="flex items-baseline gap-2 text-xs">
-      <input
-        type="radio"
-        name="bound"
-        checked={(toEvent && anchor.ok) === event}
-        onChange={() => setToEvent(event)}
-        className="accent-[var(--accent)]"
-      />
-      {words}
-    </label>
-  );
   return (
     <fieldset className="mt-2 flex flex-col gap-2 rounded-xl border border-line bg-sea p-3">
       <legend className="sr-only">{say.author.add}</legend>
@@ -83,12 +71,22 @@ export function NewCaption({ story }: { story: string }) {
           aria-label={say.author.bind}
           className="flex min-w-0 flex-1 basis-[220px] flex-col gap-1"
         >
-          {choice(false, say.author.atMoment(formatMoment(cursor)))}
-          {!anchor.ok ? (
-            <p className="text-2xs text-ink-2">{say.author.noAnchor[anchor.error]}</p>
-          ) : (
-            choice(true, say.author.atEvent(tellEvent(anchor.value.event)))
-          )}
+          {[moment, ...events].map((offer, place) => (
+            <label
+              key={place === 0 ? '' : JSON.stringify(offer.on)}
+              className="flex items-baseline gap-2 text-xs"
+            >
+              <input
+                type="radio"
+                name="bound"
+                checked={offer === bound}
+                onChange={() => pick(offer.on)}
+                className="accent-[var(--accent)]"
+              />
+              {offer.words}
+            </label>
+          ))}
+          {whyNot !== null && <p className="text-2xs text-ink-2">{say.author.noAnchor[whyNot]}</p>}
         </div>
         <PointsField points={points} onChange={(ref) => choose({ selection, points: ref })} />
         <button
@@ -102,21 +100,4 @@ export function NewCaption({ story }: { story: string }) {
       </div>
     </fieldset>
   );
-}
-
-/** The last event of the selection, looked up while the run rests. */
-function useAnchor(cursor: number, selection: EntityRef | null, isMoving: boolean): Result<Anchor, NoAnchor> {
-  const { engine, store } = usePage();
-  const [anchor, setAnchor] = useState<Result<Anchor, NoAnchor>>(fail('unselected'));
-  useEffect(() => {
-    if (isMoving) return undefined;
-    let open = true;
-    void lastEventOf(engine, store.getState()).then((found) => {
-      if (open) setAnchor(found);
-    });
-    return () => {
-      open = false;
-    };
-  }, [engine, store, cursor, isMoving, selection]);
-  return anchor;
 }

@@ -4,7 +4,14 @@ import type { TraceRecord } from '../../model/trace.ts';
 import { decodeLink, encodeLink } from '../../scenario/link/codec.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
-import { aheadOfClicks, captionsOf, lastEventOf, retold, withCaption } from './authoring.ts';
+import {
+  aheadOfClicks,
+  anchorsAt,
+  captionsOf,
+  retold,
+  withCaption,
+  withReboundCaption,
+} from './authoring.ts';
 import { INITIAL } from './store.ts';
 
 const RECORDS: readonly TraceRecord[] = [2, 3, 2, 3, 2].map((region, n) => ({
@@ -41,22 +48,24 @@ const at = (selection: string | null, cursor: number) => ({
 
 describe('binding a caption to an event', () => {
   it('counts which one it was of those that concern the selection', async () => {
-    expect(await lastEventOf(engine(), at('region:2', 3_500))).toEqual(
-      ok({
-        on: { kind: 'region.split-proposed', nth: 2, region: 2 },
-        at: 3_000,
-        event: RECORDS[2]?.event,
-      }),
+    expect(await anchorsAt(engine(), at('region:2', 3_500))).toEqual(
+      ok([
+        {
+          on: { kind: 'region.split-proposed', nth: 2, region: 2 },
+          at: 3_000,
+          event: RECORDS[2]?.event,
+        },
+      ]),
     );
-    expect(await lastEventOf(engine(), at('region:3', 9_000))).toMatchObject(
-      ok({ on: { nth: 2, region: 3 } }),
+    expect(await anchorsAt(engine(), at('region:3', 9_000))).toMatchObject(
+      ok([{ on: { nth: 2, region: 3 } }]),
     );
   });
 
   it('is not offered without a selection, before anything happened, or when the beginning was forgotten', async () => {
-    expect(await lastEventOf(engine(), at(null, 9_000))).toEqual(fail('unselected'));
-    expect(await lastEventOf(engine(), at('region:2', 500))).toEqual(fail('eventless'));
-    expect(await lastEventOf(engine(7), at('region:2', 9_000))).toEqual(fail('forgotten'));
+    expect(await anchorsAt(engine(), at(null, 9_000))).toEqual(fail('unselected'));
+    expect(await anchorsAt(engine(), at('region:2', 500))).toEqual(fail('eventless'));
+    expect(await anchorsAt(engine(7), at('region:2', 9_000))).toEqual(fail('forgotten'));
   });
 });
 
@@ -71,6 +80,16 @@ describe('captions', () => {
     expect(told.map(({ caption }) => caption)).toEqual(['early', 'between', 'bound']);
     const more = withCaption([early, late], { caption: 'last', on: { at: 9_500 } }, 9_500, marks);
     expect(more.map(({ id }) => id)).toEqual(['a', 'caption-3', 'caption-4']);
+  });
+
+  it('keep their words when they are rebound, and take the place of their new moment', () => {
+    const telling = { title: '', shows: '', beats: [early, bound, late] };
+    const on = { at: 500 };
+    expect(withReboundCaption(telling, 'b', { on, at: 500 }, []).beats).toEqual([
+      { ...bound, on },
+      early,
+      late,
+    ]);
   });
 
   it('of a library story are dropped from the first click on, and an author’s are kept', () => {

@@ -25,7 +25,7 @@ export const mechanisms = {
     everything: 'Show everything',
     backTo: 'Back to the lesson',
     missed: (captions: readonly string[]) =>
-      `This lesson leaves out ${captions.length === 1 ? 'a caption whose event does' : 'captions whose events do'} not come: “${captions.join('”, “')}”`,
+      `This lesson leaves out ${captions.length === 1 ? 'a caption whose event does' : 'captions whose events do'} not come: “${captions.join('”, “')}” The Script tool keeps ${captions.length === 1 ? 'it' : 'them'}, and can rebind ${captions.length === 1 ? 'it' : 'them'}.`,
     leave: 'Back to your run',
     openPage: 'Open the whole page',
     yourTurn: 'Your turn',

@@ -25,7 +25,8 @@ export const mechanisms: Said<typeof english> = {
     back: '上一步',
     everything: '显示完整界面',
     backTo: '返回讲解',
-    missed: (captions) => `以下字幕绑定的事件没有发生，本课已将其略过：“${captions.join('”、“')}”`,
+    missed: (captions) =>
+      `以下字幕绑定的事件没有发生，本课已将其略过：“${captions.join('”、“')}”。字幕仍保留在“脚本”中，可以重新绑定。`,
     leave: '返回你的运行',
     openPage: '打开完整页面',
     yourTurn: '轮到你了',
