@@ -202,6 +202,7 @@ const ROWS = {
     published: '16 s and 59 s until both other nodes write; the node’s roles are unknown',
     figure: 'outage',
     range: [16, 59],
+    differs: 'Kinder here, where a cut is noticed after 3 s, as in release 8.5. The measurements are of 1.0.',
     setup: OLD_LEASE,
     faults: ['fault id=f fault=partition-az az=az-1'],
     seconds: 60,
