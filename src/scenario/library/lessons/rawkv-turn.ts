@@ -41,11 +41,11 @@ const QUIET_LOAD: WorkloadSpec = {
   valueBytes: 32,
 };
 
-/** A broken connection would keep store 2's reports from PD too, so the keepalive outlasts the reader's turn. */
+/** A broken connection would keep store 2's reports from PD too, so this keepalive lets a cut last ten minutes. */
 export const TURN_SETUP = {
   untilUs: 10 * US_PER_S,
   workload: [QUIET_LOAD],
-  config: { ...HLC_CONFIG, net: { ...HLC_CONFIG.net, keepaliveTimeoutUs: 600 * US_PER_S } },
+  config: { ...HLC_CONFIG, net: { ...HLC_CONFIG.net, keepaliveTimeoutUs: 2_600 * US_PER_S } },
 };
 
 export const TIMESTAMP_SWITCHES: readonly Switch[] = [
