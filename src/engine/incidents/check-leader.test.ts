@@ -51,8 +51,8 @@ describe('a Region without a majority for CheckLeader, on production timers', ()
   // The round begins at 3 s, one second after the last.
   test.each([
     [4.4, 2.4],
-    [8.5, 6],
-  ])('delays them until a cut heals at %d s, but at most by the time-out', (healedAt, gap) => {
+    [8.5, 4],
+  ])('delays them until a cut heals at %d s, or its connection breaks', (healedAt, gap) => {
     const script = [4, 5].flatMap((n) => [
       `2.9s fault id=n${n} fault=cut-link from=store-1 to=store-${n}`,
       `${healedAt}s heal id=n${n}`,
