@@ -1,12 +1,33 @@
 import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
-import { act, expect, frameOf, linkOf, open, openAt, painted, seek, test } from './helpers.ts';
+import {
+  act,
+  expect,
+  frameOf,
+  linkOf,
+  open,
+  openAt,
+  painted,
+  seek,
+  test,
+  typeIntoPalette,
+} from './helpers.ts';
 import { canvasTest, paintedTexts, SCREENS } from './labels.ts';
 
 const answer = (page: Page) => page.locator('.waterfall h3');
 const rows = (page: Page) => page.getByRole('list', { name: 'Where the time went' }).getByRole('button');
 const OUTAGE =
   /The put of “.+” takes 1\.\d+ s and \d+ retries: .*store 3 is down and Region \d has no leader/;
+
+const LAG = /^At 5\.\d+ s, changefeed cf-1 is 4\.\d s behind: for about 2\.\d s, capture B is down\.$/;
+
+async function killThenSplit(page: Page): Promise<void> {
+  await openAt(page, 'a-store-dies', '2.15s');
+  await act(page, 'kill process=capture-b');
+  await seek(page, '3.5s');
+  await act(page, 'splitRegion region=4');
+  await seek(page, '7s');
+}
 
 /** Finds the dot as a visitor does: the pointer changes its shape over it. */
 async function clickHighestDot(page: Page): Promise<void> {
@@ -45,29 +66,69 @@ for (const screen of SCREENS.slice(1)) {
     await expect(rows(page)).toHaveText(told);
   });
 
+  canvasTest(`the chart names causes, and no command, at ${screen.width} px`, async ({ page }) => {
+    await page.setViewportSize(screen);
+    await killThenSplit(page);
+    const words = async () => (await paintedTexts(page)).map((text) => text.words);
+    await expect.poll(words).toContain('capture B is down');
+    expect(await words()).not.toContain('Kill capture B');
+    await seek(page, '2s');
+    await expect.poll(words).not.toContain('capture B is down');
+  });
+
   canvasTest(
-    `the chart names the dead store and the killed capture, at ${screen.width} px`,
+    `a spike's label opens its waterfall, and a link keeps it, at ${screen.width} px`,
     async ({ page }) => {
       await page.setViewportSize(screen);
-      await openAt(page, 'a-store-dies', '5.39s');
-      await act(page, 'kill process=capture-b');
-      await seek(page, '5.93s');
-      const names = async () => (await paintedTexts(page)).filter(({ words }) => words.startsWith('Kill'));
-      await expect.poll(names).toMatchObject([{ words: 'Kill store 3' }, { words: 'Kill capture B' }]);
-      const [store, capture] = await names();
-      expect(store?.right).toBeLessThan(capture?.left ?? 0);
+      await killThenSplit(page);
+      const label = async () => (await paintedTexts(page)).find(({ words }) => words === 'capture B is down');
+      await expect.poll(label).toBeDefined();
+      const { left = 0, top = 0 } = (await label()) ?? {};
+      await page.mouse.click(left + 20, top + 4);
+      await expect(answer(page)).toHaveText(LAG);
+      await expect(rows(page)).toContainText(['Usual lag', 'Capture B is down']);
+      expect((await axeOn(page).analyze()).violations).toEqual([]);
+      const [told, link] = [await rows(page).allTextContents(), await linkOf(page)];
+      await open(page);
+      await open(page, link.slice(link.indexOf('#')));
+      await expect(rows(page)).toHaveText(told);
     },
   );
 }
 
-canvasTest('a capture that is killed during an outage is named below the spike', async ({ page }) => {
-  await openAt(page, 'a-store-dies', '4.5s');
-  await act(page, 'kill process=capture-b');
-  await seek(page, '5.5s');
-  const topOf = async (name: string) =>
-    (await paintedTexts(page)).find(({ words }) => words === name)?.top ?? Number.NaN;
-  await expect.poll(async () => (await topOf('Kill capture B')) - (await topOf('10 ms'))).toBeGreaterThan(0);
-  expect(await topOf('Kill store 3')).toBeLessThan(await topOf('10 ms'));
+test('a command’s line has its name on hover, on focus and on a tap', async ({ page }) => {
+  await killThenSplit(page);
+  const [chart, name] = [page.locator('.stage [data-seeker]'), page.locator('.chart-command')];
+  const { x, y, width } = (await chart.boundingBox()) ?? { x: 0, y: 0, width: 0 };
+  await expect(name).toHaveText('');
+  let line = x;
+  for (; line < x + width && !(await name.innerText()).includes('kill'); line += 4)
+    await page.mouse.move(line, y + 40);
+  await expect(name).toHaveText('kill capture B');
+  await page.mouse.move(0, 0);
+  await expect(name).toHaveText('');
+  await page.getByRole('slider', { name: 'Timeline' }).focus();
+  await expect(name).toHaveText(/^split Region 4/);
+  const finger = { pointerType: 'touch', pointerId: 1, clientX: line, clientY: y + 40 };
+  await chart.dispatchEvent('pointerdown', finger);
+  await chart.dispatchEvent('pointerup', finger);
+  await expect(name).toHaveText('kill capture B');
+  expect((await frameOf(page)).at).toBe(7_000_000);
+});
+
+test('Worst lag and the palette explain a lag that is over, until an action takes it back', async ({
+  page,
+}) => {
+  await killThenSplit(page);
+  await page.getByRole('button', { name: 'Worst lag' }).click();
+  await expect(answer(page)).toHaveText(LAG);
+  await page.locator('.waterfall').getByRole('button', { name: 'Close' }).click();
+  await typeIntoPalette(page, 'Explain the worst lag');
+  await page.keyboard.press('Enter');
+  await expect(answer(page)).toHaveText(LAG);
+  await seek(page, '1s');
+  await act(page, 'kill process=store-1');
+  await expect(answer(page)).toContainText('The run has not had this lag');
 });
 
 test('Slowest write opens the write behind its figure, until an action takes that write back', async ({

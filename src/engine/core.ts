@@ -60,7 +60,7 @@ import { Meter } from './figures/meter.ts';
 import { summaryOf } from './figures/summary.ts';
 import { findFreeze } from './experiment/find-freeze.ts';
 import { CaptionFinder } from './experiment/caption-finder.ts';
-import type { WriteId } from '../model/waterfall.ts';
+import type { LagId, LagWaterfall, WriteId } from '../model/waterfall.ts';
 
 /** Items that one `step` to the next message or tick may take: more means that there is none. */
 const STEP_ITEMS_MAX = 100_000;
@@ -442,6 +442,14 @@ export class EngineCore implements Omit<
     return this.past.journal.slowestWrite(from, to);
   }
 
+  worstLag(from: SimTime, to: SimTime, only: string | null): LagId | null {
+    return this.past.journal.worstLag(from, to, only);
+  }
+
+  lagWaterfall(lag: LagId): LagWaterfall | null {
+    return lag.at > this.newestAt ? null : this.past.journal.lagWaterfall(lag);
+  }
+
   delivered(after: SimTime, favourite: RegionId): readonly RaftMessageRow[] {
     return this.history?.delivered.since(after, favourite) ?? [];
   }
@@ -650,7 +658,7 @@ export class EngineCore implements Omit<
     }
     run.onSampled = () => {
       this.prints.note(run.world.now, run.world.fingerprint);
-      history?.journal.reads?.sample(run);
+      history?.journal.sample(run);
       if (this.waiting?.onSample(run.watch.lags, run.world.now) === true) run.halt();
     };
   }

@@ -1,3 +1,4 @@
+import type { Cost } from './cost.ts';
 import type { ChangefeedId, ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
@@ -86,6 +87,8 @@ export interface JournalWindow {
   /** The slowest write that ended in each quarter of a second, sampled or not. */
   readonly slowest: readonly LagPoint[];
   readonly lags: readonly LagCurve[];
+  /** Outages and spikes of lag, with their causes. */
+  readonly costs: readonly Cost[];
   readonly copies: readonly CopyRow[];
   /** The encoded key of every split so far, in the order in which they were proposed. */
   readonly splitKeys: readonly string[];

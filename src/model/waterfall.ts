@@ -16,10 +16,13 @@ export type WriteId = Pick<WriteRow, 'request' | 'at'>;
 export const WAITS = ['lock', 'backoff', 'pd', 'request', 'raft', 'reply'] as const;
 export type WaitKind = (typeof WAITS)[number];
 
-export interface Bar {
-  readonly is: WaitKind;
+export interface Stretch {
   readonly from: SimTime;
   readonly to: SimTime;
+}
+
+export interface Bar extends Stretch {
+  readonly is: WaitKind;
 }
 
 /** What stood in a write's way, and for about how long. */
@@ -50,6 +53,28 @@ export interface Waterfall extends Pick<WriteRow, 'request' | 'at' | 'op' | 'key
   readonly obstacle: Obstacle | null;
 }
 
-export function durationOf(bars: readonly Bar[]): number {
+/** The lag of a changefeed or view, by its id in the outcome, at one moment. */
+export interface LagId {
+  readonly id: string;
+  readonly at: SimTime;
+}
+
+export interface LagRow {
+  /** Null for the usual lag. */
+  readonly cause: Pick<Cause, 'says' | 'chain'> | null;
+  /** As of a `CostCause`. */
+  readonly isFailure: boolean;
+  readonly bars: readonly Stretch[];
+}
+
+/** Why a lag is what it is. The bars of all rows cover the `us` before `at`, without a gap or an overlap. */
+export interface LagWaterfall extends LagId {
+  readonly of: 'changefeed' | 'view';
+  readonly us: number;
+  /** The usual lag first, then each cause as it came. */
+  readonly rows: readonly LagRow[];
+}
+
+export function durationOf(bars: readonly Stretch[]): number {
   return bars.reduce((sum, { from, to }) => sum + to - from, 0);
 }

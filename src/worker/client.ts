@@ -108,6 +108,8 @@ class Client implements EngineClient {
   followCommand: Calls['followCommand'] = (...args) =>
     this.call(async () => this.remote.followCommand(...args));
   waterfall: Calls['waterfall'] = (...args) => this.call(async () => this.remote.waterfall(...args));
+  worstLag: Calls['worstLag'] = (...args) => this.call(async () => this.remote.worstLag(...args));
+  lagWaterfall: Calls['lagWaterfall'] = (...args) => this.call(async () => this.remote.lagWaterfall(...args));
   slowestWrite: Calls['slowestWrite'] = (...args) => this.call(async () => this.remote.slowestWrite(...args));
   findCaptions: Calls['findCaptions'] = (...args) => this.call(async () => this.remote.findCaptions(...args));
   raftMessage: Calls['raftMessage'] = (...args) => this.call(async () => this.remote.raftMessage(...args));

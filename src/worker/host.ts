@@ -278,6 +278,8 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   series: EngineCalls['series'] = async (from, to, points) => this.engine.series(from, to, points);
   journal: EngineCalls['journal'] = async (...args) => this.engine.journal(...args);
   slowestWrite: EngineCalls['slowestWrite'] = async (from, to) => this.engine.slowestWrite(from, to);
+  worstLag: EngineCalls['worstLag'] = async (...args) => this.engine.worstLag(...args);
+  lagWaterfall: EngineCalls['lagWaterfall'] = async (lag) => this.engine.lagWaterfall(lag);
   raftMessage: EngineCalls['raftMessage'] = async (name) => this.engine.raftMessage(name);
   sorter: EngineCalls['sorter'] = async (...args) => this.engine.sorter(...args);
   delivered: EngineCalls['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);

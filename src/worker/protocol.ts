@@ -36,7 +36,7 @@ import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
 import type { TxnLife } from '../model/txn-life.ts';
 import type { Failure } from '../engine/fork/index.ts';
 import type { Fork } from '../model/fork.ts';
-import type { Waterfall, WriteId } from '../model/waterfall.ts';
+import type { LagId, LagWaterfall, Waterfall, WriteId } from '../model/waterfall.ts';
 
 export type { TraceFilter, TraceWindow, WrittenFile };
 
@@ -129,6 +129,10 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /** Replays a write up to the newest moment, for about `budgetMs`. Null if the run has had no such write. */
   waterfall(write: WriteId, budgetMs: number): Promise<Waterfall | null | 'pending'>;
   slowestWrite(from: SimTime, to: SimTime): Promise<WriteId | null>;
+  /** Of the changefeed or view `only`, or else of any. */
+  worstLag(from: SimTime, to: SimTime, only: string | null): Promise<LagId | null>;
+  /** Null if the run has not had that lag. */
+  lagWaterfall(lag: LagId): Promise<LagWaterfall | null>;
   /** Looks for the captions up to `until`, for about `budgetMs`. Asking again goes on from there. */
   findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes>;
   /** Of the span that has a user key, at the cursor. */

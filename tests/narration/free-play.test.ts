@@ -32,8 +32,23 @@ test.each(['kill process=store-1', 'pause process=capture-b', 'fault id=f fault=
 test('clicks that overlap are told together, and the continuation is none of them', () => {
   const clicks = ['3s continueRun', '3s kill process=capture-b', '4.6s splitRegion region=4'];
   expect(toldOf(engineAt(changed(FIRST, clicks), 9 * US_PER_S), FIRST).plain).toMatch(
-    /^You killed capture B and split Region 4 in two\. .*downstream cluster fell [34]\.\d s behind\.$/,
+    /^You killed capture B and split Region 4 in two\. .*downstream cluster fell [34]\.\d s behind\. The cause: capture B was down\.$/,
   );
+});
+
+test('a cost without a known cause follows every click, however many', () => {
+  const splits = [1, 2, 4].map((region) => `3.${region}s splitRegion region=${region}`);
+  const slow = [1, 2].map(
+    (store) => `3s fault id=f${store} fault=slow-disk process=store-${store} addUs=5000`,
+  );
+  const { plain } = toldOf(
+    engineAt(changed(FIRST, ['3s continueRun', ...slow, ...splits]), 9 * US_PER_S),
+    FIRST,
+  );
+  expect(plain).toMatch(
+    /^You slowed the disk of store 1, slowed the disk of store 2, split Region 1.* and split Region 4.* ms/,
+  );
+  expect(plain).not.toContain('The cause');
 });
 
 test('Kill capture takes a capture that has work', () => {

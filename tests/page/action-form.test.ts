@@ -10,10 +10,10 @@ import { actionOf, type Entries, entriesOf, readTyped } from '../../src/ui/actio
 import { DECLARED, fieldsOf, kindOf, wordsOfKind } from '../../src/ui/actions/form/fields.ts';
 import { rank } from '../../src/ui/actions/palette-rank.ts';
 import { formerWords } from '../../src/ui/offers/former-words.ts';
-import { labelOf, LIKELY } from '../../src/ui/offers/likely.ts';
+import { LIKELY } from '../../src/ui/offers/likely.ts';
 import { allOffers } from '../../src/ui/offers/offers.ts';
 import { isRedundant } from '../../src/ui/offers/redundant.ts';
-import { speak } from '../../src/ui/strings/index.ts';
+import { say, speak } from '../../src/ui/strings/index.ts';
 import { judgedBy } from '../offers.ts';
 
 const engine = engineAt(storyOf('a-store-dies'), 5_000_000);
@@ -53,7 +53,7 @@ describe.each(['en', 'zh'] as const)('in %s', (language) => {
   test('the palette uses the label of every button beside a clicked thing', async () => {
     await speak(language);
     const rows = [...allOffers(frame), ...declared()].map(({ words }) => words).join();
-    for (const label of LIKELY.map(labelOf)) expect(rows).toContain(label);
+    for (const kind of LIKELY) expect(rows).toContain(say.offers.labels[kind]);
   });
 });
 

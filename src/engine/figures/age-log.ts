@@ -21,7 +21,7 @@ const START_STEPS = 3;
 /** A longer stretch is sampled less often. */
 const SAMPLES_MAX = 4_096;
 /** The first checkpoints stay at the start ts, or at a barrier just above it: at most so far into the run. */
-const START_TS_US = 100 * US_PER_MS;
+export const START_TS_US = 100 * US_PER_MS;
 
 /** Every step of a checkpoint, a view or a recovery point. Between steps its age grows with the time, so it is known at any moment. */
 export class AgeLog {
@@ -115,6 +115,15 @@ export class AgeLog {
       if (aged !== null) points.push({ at, us: grownTo(at, aged) });
     }
     return { points: points.reverse(), checkpoint: steps[end]?.checkpoint ?? null };
+  }
+
+  /** Its age just before each step after `from`, and at `to`. `ageAt` gives the same ages for these moments. */
+  peaksAndPresent(from: SimTime, to: SimTime): LagPoint[] {
+    const steps = this.curve(from, to)?.points.flatMap(({ at }) => (at > from ? at - 1 : [])) ?? [];
+    return [...steps, to].flatMap((at) => {
+      const us = this.ageAt(at);
+      return us === null ? [] : { at, us };
+    });
   }
 
   /** A log of its own with the steps up to a moment. */

@@ -8,7 +8,13 @@ import type { Place } from './write-log.ts';
 import type { ReadHistory } from '../reads/history.ts';
 import { Meter } from '../figures/meter.ts';
 import { measure } from '../../model/figure-table.ts';
-import type { WriteId } from '../../model/waterfall.ts';
+import type { LagId, LagWaterfall, WriteId } from '../../model/waterfall.ts';
+import type { Cost } from '../../model/cost.ts';
+import type { AgeLog } from '../figures/age-log.ts';
+import { lagRows } from '../waterfall/lag.ts';
+import { CauseLog } from './cause-log.ts';
+import type { Track } from './cause-log.ts';
+import { outagesOf, spikesOf } from './costs.ts';
 
 /** More dots than this merge into a band anyway. */
 const WRITES_SHOWN = 500;
@@ -25,6 +31,7 @@ type Numbered<T> = T & { readonly n: TraceRecord['n'] };
  * records, which a busy run fills in a tenth of a second.
  */
 export class Journal {
+  private readonly causes = new CauseLog();
   private copies: Numbered<CopyRow>[] = [];
   private splits: Numbered<{ readonly at: SimTime; readonly key: string }>[] = [];
 
@@ -55,12 +62,19 @@ export class Journal {
     if (this.copies.length > 2 * COPIES_KEPT) this.copies = this.copies.slice(-COPIES_KEPT);
   }
 
+  /** Call after each of the run's samples. A branch is not sampled. */
+  sample(run: Run): void {
+    this.reads?.sample(run);
+    this.causes.sample(run, this.meter);
+  }
+
   /** Forgets everything beyond the place of a run. */
   truncate(run: Run): void {
     const length = run.world.traceLength;
     this.writes.truncate(placeOf(run));
     this.meter.truncate(run);
     this.reads?.truncate(run.sampledAt);
+    this.causes.truncate(run.sampledAt);
     this.copies = this.copies.filter(({ n }) => n < length);
     this.splits = this.splits.filter(({ n }) => n < length);
   }
@@ -84,7 +98,35 @@ export class Journal {
     return slowest === undefined ? null : { request: slowest.request, at: slowest.at };
   }
 
-  /** The figures count from `shownFrom`. */
+  /** The worst lag of one changefeed or view, or else of any. */
+  worstLag(from: SimTime, to: SimTime, only: string | null): LagId | null {
+    const logs = [...this.meter.measuredLags(from, to), ...this.meter.views];
+    const [worst] = logs
+      .flatMap(([id, log]) =>
+        id === (only ?? id) ? log.peaksAndPresent(from, to).map((peak) => ({ id, ...peak })) : [],
+      )
+      .sort((a, b) => b.us - a.us);
+    return worst === undefined ? null : { id: worst.id, at: worst.at };
+  }
+
+  /** Null if there was no such changefeed or view then. */
+  lagWaterfall({ id, at }: LagId): LagWaterfall | null {
+    for (const track of this.causes.tracks) {
+      const us = track.id === id ? (this.lagOf(track)?.ageAt(at) ?? null) : null;
+      if (us !== null)
+        return { id, at, of: track.of === 'view' ? 'view' : 'changefeed', us, rows: lagRows(track, at, us) };
+    }
+    return null;
+  }
+
+  costs(from: SimTime, to: SimTime): Cost[] {
+    return this.causes.tracks.flatMap((track) => {
+      const log = this.lagOf(track);
+      return log === undefined ? outagesOf(track, from, to) : spikesOf(track, log, from, to);
+    });
+  }
+
+  /** The figures and the costs count from `shownFrom`. */
   window(run: Run, from: SimTime, to: SimTime, shownFrom = from): JournalWindow {
     const { writeP50Ms, failedWrites } = measure(
       this.meter.stretch(run, shownFrom, Math.min(to, run.world.now)),
@@ -99,10 +141,16 @@ export class Journal {
       figures: { writeP50Ms, failedWrites },
       slowest: slowestOf(writes.filter((write) => !hasFailed(write) || latencyOf(write, to) > this.waitsUs)),
       lags: this.meter.curves(from, to),
+      costs: this.costs(shownFrom, to),
       copies: this.copies.slice(Math.max(0, copied - COPIES_SHOWN), copied),
       splitKeys: this.splits.flatMap(({ at, key }) => (at <= to ? [key] : [])),
       ...(this.reads && { readers: this.reads.between(from, to) }),
     };
+  }
+
+  private lagOf({ of, id }: Track): AgeLog | undefined {
+    if (of === 'view') return this.meter.views.get(id);
+    return of === 'changefeed' ? this.meter.changefeeds.get(id) : undefined;
   }
 }
 

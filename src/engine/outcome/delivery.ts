@@ -164,7 +164,7 @@ function sizeOf(caveats: readonly Caveat[]): number {
   return caveats.reduce((sum, { size }) => sum + size, 0);
 }
 
-function viewsOf({ scenario, world, watch }: Run): readonly ViewPosition[] {
+export function viewsOf({ scenario, world, watch }: Run): readonly ViewPosition[] {
   return scenario.cluster.streaming === undefined ? [] : viewPositions(scenario, world, watch.sinks);
 }
 

@@ -6,4 +6,4 @@ export { sampleReaders, type ReadsSampled } from './curves.ts';
 export { ReadsMeter } from './meter.ts';
 export { readerSamples } from './metrics.ts';
 export { addReaders } from './readers.ts';
-export { readerReports, readerWarnings, readsOutcome, withReadersLatency } from './report.ts';
+export { readerReports, readerWaits, readerWarnings, readsOutcome, withReadersLatency } from './report.ts';

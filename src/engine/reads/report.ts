@@ -41,11 +41,14 @@ export function readsOutcome(run: Run, at: Present): ReadsOutcome {
         return [{ reader, fromMs: longest.sinceUs / US_PER_MS, lengthMs: longest.lengthUs / US_PER_MS }];
       })
       .sort((a, b) => b.lengthMs - a.lengthMs);
-  const waits = readers.flatMap(({ id: reader, process }) => {
+  return { ...sum, waits: readerWaits(at), longestGap: gapsOf(false)[0] ?? null, openGaps: gapsOf(true) };
+}
+
+export function readerWaits(at: Present) {
+  return readersIn(at.run).flatMap(({ id: reader, process }) => {
     const cause = readerCause(process, at);
     return cause === null ? [] : [{ reader, cause }];
   });
-  return { ...sum, waits, longestGap: gapsOf(false)[0] ?? null, openGaps: gapsOf(true) };
 }
 
 function stopsOf(reader: ProcessId, { watch, world }: Run) {

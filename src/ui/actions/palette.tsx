@@ -9,6 +9,7 @@ import { isRedundant } from '../offers/redundant.ts';
 import { refTo } from '../base/refs.ts';
 import { TOOL_KEYS } from '../base/tool-keys.ts';
 import { resizeDock } from '../state/dock-height.ts';
+import { canExplain, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
 import { huntHere, openBuilder, openHunt } from '../state/navigate.ts';
 import { DRAWN_HUNT } from '../state/screen.ts';
 import { usePage } from '../state/context.ts';
@@ -37,7 +38,7 @@ export function Palette() {
 /** The selection's own actions come first. */
 function makeEntries(page: Page, close: () => void): readonly Choice[] {
   const { store, controller } = page;
-  const { frame, selection } = store.getState();
+  const { frame, selection, cursor } = store.getState();
   const take = (offer: Offer) => {
     close();
     takeOffer(page, offer);
@@ -76,6 +77,26 @@ function makeEntries(page: Page, close: () => void): readonly Choice[] {
     plain('messages', say.palette.previousMessage, '[', () => void selectMessage(controller, -1)),
     plain('time', say.timeline.stepBack, ',', () => void controller.stepBack()),
     plain('time', say.timeline.toNewest, 'End', () => void controller.seek(store.getState().newest)),
+    ...(canExplain(store.getState())
+      ? [
+          plain(
+            'go',
+            say.story.chart.explainSlowest,
+            '',
+            () => void explainSlowestWrite(controller, 0, cursor),
+          ),
+          ...(frame?.outcome.delivery.length === 0
+            ? []
+            : [
+                plain(
+                  'go',
+                  say.story.chart.explainLag,
+                  '',
+                  () => void explainWorstLag(controller, 0, cursor, null),
+                ),
+              ]),
+        ]
+      : []),
     ...others.filter(matters).map((offer) => choiceOf(offer, take)),
     ...(frame === null ? [] : declaredChoices(take, ask)),
     ...TOOLS.map((id) =>

@@ -1,7 +1,7 @@
 import type { FlightRow, Frame } from '../../model/frame.ts';
 import type { EntityRef } from '../../model/inspection.ts';
 import type { ProcessId, RegionId, StoreId } from '../../model/ids.ts';
-import type { WriteId } from '../../model/waterfall.ts';
+import type { LagId, WriteId } from '../../model/waterfall.ts';
 
 /** Makes and reads references to things of the scene (`region:3`, `peer:3@2`, `store:2` …). */
 export const refTo = {
@@ -18,6 +18,7 @@ export const refTo = {
   txn: ({ name, startTs }: { readonly name: string | null; readonly startTs: number }): EntityRef =>
     `txn:${name ?? startTs}`,
   write: ({ request, at }: WriteId): EntityRef => `write:${request}@${at}`,
+  lag: ({ id, at }: LagId): EntityRef => `lag:${id}@${at}`,
   message: (id: number): EntityRef => `message:${id}`,
   zone: (id: string): EntityRef => `az:${id}`,
   link: (a: string, b: string): EntityRef => `link:${a}/${b}`,
@@ -66,6 +67,16 @@ export function txnOf(ref: EntityRef | null): string | null {
 export function writeOf(ref: EntityRef | null): WriteId | null {
   const match = /^write:(\d+)@(\d+)$/.exec(ref ?? '');
   return match && { request: Number(match[1]), at: Number(match[2]) };
+}
+
+export function lagOf(ref: EntityRef | null): LagId | null {
+  const match = /^lag:(.+)@(\d+)$/.exec(ref ?? '');
+  return match && { id: match[1] ?? '', at: Number(match[2]) };
+}
+
+/** A write and a lag have a waterfall in place of an inspection. */
+export function hasWaterfall(ref: EntityRef | null): boolean {
+  return (writeOf(ref) ?? lagOf(ref)) !== null;
 }
 
 /** The materialized view that a reference names, with its cluster; null for other things, and for a view that is gone. */

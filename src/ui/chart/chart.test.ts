@@ -200,6 +200,7 @@ describe('the layers of latency', () => {
     figures: { writeP50Ms: null, failedWrites: 0 },
     slowest: [],
     lags: [],
+    costs: [],
     copies: [],
     splitKeys: [],
     writes: [write(0, 3_000, 'acked'), write(10_000, 14_000, 'failed'), write(20_000, null, null)],

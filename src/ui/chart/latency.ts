@@ -8,6 +8,8 @@ import type { PlotLayer, Sample } from './chart.ts';
 import { samplesOf } from './samples.ts';
 import { gapLayers, waitingSince } from './silence.ts';
 
+/** The line of the slowest writes rises this many times only from where the slow write began. */
+const LEAP = 5;
 const CLIMBS_MAX = 40;
 const CLIMB_STEPS = 16;
 const OUTCOMES = ['acked', 'failed', 'unknown', null] as const;
@@ -38,7 +40,13 @@ export function twinStyle(colours: Palette) {
  */
 export function latencyLayers(latencies: Latencies, colours: Palette): PlotLayer[] {
   const { journal, outcome, now, twin } = latencies;
-  const slowest = samplesOf(journal.slowest);
+  // A slope from the point before would seem to begin at whatever was done then.
+  const slowest = samplesOf(journal.slowest).flatMap((sample, i, all) => {
+    const [before = sample, begins] = [all[i - 1], sample.at - sample.value];
+    return sample.value > LEAP * before.value && begins > before.at
+      ? [{ ...before, at: begins }, sample]
+      : sample;
+  });
   return [
     ...gapLayers(outcome, now, colours.warn),
     ...dotLayers(latencies, colours),

@@ -24,7 +24,9 @@ interface SeekerProps {
   readonly onSeek: (at: SimTime) => void;
   readonly onRelease?: () => void;
   /** What a click does in place of its seek, at a point in the coordinates of `box`; undefined where nothing is there. */
-  readonly pickAt?: ((point: Point) => (() => void) | undefined) | undefined;
+  readonly pickAt?: ((point: Point, isTouch: boolean) => (() => void) | undefined) | undefined;
+  /** Where the mouse is. The keyboard points at the playhead, and null at nothing. */
+  readonly onPoint?: (point: Point | 'playhead' | null) => void;
 }
 
 /** Lies unseen over a chart, so that mouse, finger and keys all move its cursor. */
@@ -41,15 +43,17 @@ export function Seeker(props: SeekerProps) {
     onSeek,
     onRelease,
     pickAt,
+    onPoint,
   } = props;
   const slider = useRef<HTMLInputElement>(null);
   // A seek can move the window. A drag stays in the one where it began, or it would run away.
   const held = useRef<TimeWindow | null>(null);
   const picked = useRef<{ readonly clientX: number; readonly take: () => void } | null>(null);
-  const pickUnder = ({ currentTarget, clientX, clientY }: PointerEvent) => {
+  const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent) => {
     const { x, y } = currentTarget.getBoundingClientRect();
-    return pickAt?.({ x: box.x + clientX - x, y: box.y + clientY - y });
+    return { x: box.x + clientX - x, y: box.y + clientY - y };
   };
+  const pickUnder = (event: PointerEvent) => pickAt?.(pointOf(event), event.pointerType === 'touch');
   const drag = ({ currentTarget, clientX }: PointerEvent) => {
     if (held.current === null || Math.abs(clientX - (picked.current?.clientX ?? Infinity)) < DRAG_PX) return;
     picked.current = null;
@@ -64,12 +68,17 @@ export function Seeker(props: SeekerProps) {
       style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
+        if (event.pointerType === 'touch') onPoint?.(null);
         const take = pickUnder(event);
         picked.current = take === undefined ? null : { clientX: event.clientX, take };
         held.current = onGrab?.() ?? range;
         drag(event);
       }}
+      onPointerLeave={({ pointerType }) => {
+        if (pointerType !== 'touch') onPoint?.(null);
+      }}
       onPointerMove={(event) => {
+        if (event.pointerType !== 'touch') onPoint?.(pointOf(event));
         if (pickAt !== undefined)
           event.currentTarget.style.cursor =
             held.current === null && pickUnder(event) !== undefined ? 'pointer' : '';
@@ -94,6 +103,8 @@ export function Seeker(props: SeekerProps) {
         max={range.to}
         step={stepUs}
         value={at}
+        onFocus={() => onPoint?.('playhead')}
+        onBlur={() => onPoint?.(null)}
         onChange={({ target }) => onSeek(target.valueAsNumber)}
       />
     </div>

@@ -58,6 +58,7 @@ test('the oldest waiting write rises to the playhead, also where the journal has
       figures: { writeP50Ms: null, failedWrites: 0 },
       slowest: [],
       lags: [],
+      costs: [],
       copies: [],
       splitKeys: [],
     },

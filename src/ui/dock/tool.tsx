@@ -4,13 +4,13 @@ import type { ToolId } from '../../scenario/link/viewpoint.ts';
 import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
-import { writeOf } from '../base/refs.ts';
+import { hasWaterfall } from '../base/refs.ts';
 
 const InspectorPanel = late(async () => (await import('../panels/inspector-panel.tsx')).InspectorPanel);
 const WaterfallPanel = late(async () => (await import('../waterfall/waterfall-panel.tsx')).WaterfallPanel);
 
 function Inspector() {
-  return useUi(({ selection }) => writeOf(selection) === null) ? <InspectorPanel /> : <WaterfallPanel />;
+  return useUi(({ selection }) => hasWaterfall(selection)) ? <WaterfallPanel /> : <InspectorPanel />;
 }
 
 const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {

@@ -7,6 +7,8 @@ import { figureWords } from './figure-words.ts';
 
 export interface ClickRow {
   readonly id?: FigureId;
+  /** The changefeed or view whose worst lag it is. */
+  readonly lagOf?: string | null;
   readonly name: string;
   readonly cells: readonly [withIt: string, withoutIt: string];
   /** Its difference has been confirmed. */
@@ -54,6 +56,7 @@ function lagRows(experiment: ExperimentState, changefeed: string | null): ClickR
   return [
     {
       name: say.story.table.worstLag,
+      lagOf: effect?.subject ?? changefeed,
       cells: [tenths(a), b === undefined ? '–' : tenths(b)],
       isLit: effect !== undefined,
     },

@@ -7,6 +7,7 @@ import { figureWords } from './figure-words.ts';
 
 /** One figure of a design, for each of its sides. */
 export interface DesignRow {
+  readonly id?: FigureId;
   readonly name: string;
   readonly cells: readonly string[];
 }
@@ -26,6 +27,7 @@ export function columnsOf(compared: Compared): Side[] {
 export function rowsOf(design: DesignId, sides: readonly Side[]): DesignRow[] {
   const words = say.designs.rows;
   const row = (name: string, id: FigureId) => ({
+    id,
     name,
     cells: sides.map(({ figures }) => figureWords(id, figures[id])),
   });

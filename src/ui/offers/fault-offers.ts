@@ -7,7 +7,7 @@ import { tellOnStage } from '../base/cause-words.ts';
 import { cutOf } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { say, tell } from '../strings/index.ts';
-import { labelOf, undoingOf } from './likely.ts';
+import { undoingOf } from './likely.ts';
 import { askingOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 import { aboutProcess, processWords } from './process-offers.ts';
@@ -116,7 +116,10 @@ function healOffers(frame: Frame): readonly Offer[] {
         ? zones.includes(a) || zones.includes(b)
         : zones.includes(a) && zones.includes(b),
     );
-    const words = say.offers.undoing(labelOf(undoingOf(fault.fault)), tellOnStage(fault.says, frame));
+    const words = say.offers.undoing(
+      say.offers.labels[undoingOf(fault.fault)],
+      tellOnStage(fault.says, frame),
+    );
     return {
       ...offer('faults', { do: 'heal', id: fault.id }, words, [
         ...about,

@@ -35,8 +35,6 @@ import type { Turn } from './turns.ts';
 import { stepped } from './versions.ts';
 import type { Commands, Step } from './versions.ts';
 import { awaitsPair } from './pair.ts';
-import type { WriteId } from '../../model/waterfall.ts';
-import { withTool } from './tools.ts';
 
 /** A link's first portion is long, so that the worker does not wait while the page mounts its panes. */
 const BUDGET_OPENING_MS = 600;
@@ -382,17 +380,11 @@ export class Controller {
     this.refresh();
   }
 
-  /** Selects a write, and opens its waterfall. */
-  explainWrite(write: WriteId): void {
-    this.pause();
-    this.store.setState(withTool('inspector'));
-    this.select(refTo.write(write));
-  }
-
-  async explainSlowestWrite(from: SimTime, to: SimTime): Promise<void> {
+  /** Null if another run has been opened meanwhile. */
+  async ask<T>(question: (engine: EngineCalls) => Promise<T>): Promise<T | null> {
     const { run } = this;
-    const write = await this.engine.slowestWrite(from, to);
-    if (write !== null && run === this.run) this.explainWrite(write);
+    const answer = await question(this.engine);
+    return run === this.run ? answer : null;
   }
 
   /** Selects the transaction that a write of the journal was. Of several attempts, that is the last. */

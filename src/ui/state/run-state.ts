@@ -26,7 +26,7 @@ import type { Commands, Versions } from './versions.ts';
 import type { OpenLog } from '../subjects/open-log.ts';
 import type { Compared } from '../subjects/sides.ts';
 import type { TxnLife } from '../../model/txn-life.ts';
-import type { Waterfall } from '../../model/waterfall.ts';
+import type { LagWaterfall, Waterfall } from '../../model/waterfall.ts';
 import type { Question } from '../offers/offer.ts';
 
 export interface Notice {
@@ -81,7 +81,7 @@ export interface RunState extends Choices {
   /** The same thing before the last step, for what changed. */
   readonly inspectionBefore: Inspection | null;
   /** Of the selected write; null until it has been replayed, and `missing` if the run has had no such write. */
-  readonly waterfall: Waterfall | 'missing' | null;
+  readonly waterfall: Waterfall | LagWaterfall | 'missing' | null;
   readonly series: SeriesWindow | null;
   /** A design's run beside its baseline, as last measured; and whether that is being done now. */
   readonly comparison: Compared | null;

@@ -195,6 +195,7 @@ class FakeEngine implements EngineCalls {
       slowest: [],
       waitsUs: 0,
       lags: [],
+      costs: [],
       copies: [],
       splitKeys: [],
     });
@@ -213,6 +214,14 @@ class FakeEngine implements EngineCalls {
   }
 
   waterfall() {
+    return Promise.resolve(null);
+  }
+
+  worstLag() {
+    return Promise.resolve(null);
+  }
+
+  lagWaterfall() {
     return Promise.resolve(null);
   }
 

@@ -10,6 +10,7 @@ import { AxisSwitch } from './axis-switch.tsx';
 import { titleOf } from './chart-notes.ts';
 import { DesignTable } from './design-table.tsx';
 import { latenciesIn } from './latency-plot.ts';
+import { reachOf } from './painter.ts';
 import type { StagePainter } from './painter.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
@@ -20,9 +21,10 @@ import type { Point } from '../base/geometry.ts';
 import { clicksIn } from '../narration/episode.ts';
 import { clickRows } from '../narration/click-table.ts';
 import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
-import { framedLesson } from '../state/lesson.ts';
-import { brokenRuleOf } from '../state/screen.ts';
-import type { UiState } from '../state/store.ts';
+import { canExplain, explain, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
+import { refTo } from '../base/refs.ts';
+import { FigureName } from './figure-name.tsx';
+import { useCommandName } from './use-command-name.tsx';
 
 const CurvesCard = late(async () => (await import('./curves-card.tsx')).CurvesCard);
 
@@ -51,15 +53,26 @@ export function ChartControls({
   const isStale = experiment?.closedAt === null && cursor - experiment.reached > STALE_US;
   const compared = narrative.compares && isMarked && !isStale && !layout.showsReads ? experiment : null;
   const { medianUs, slowestUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
-  const pickAt = (point: Point) => {
-    const write = painter.writeAt(point);
-    if (canExplain(state)) return write && (() => controller.explainWrite(write));
-    return write?.op === 'txn' ? () => void controller.followTxnOf(write) : undefined;
+  const { point: pointAt, lineAt, tip } = useCommandName(state, box, painter.window);
+  const pickAt = (point: Point, isTouch: boolean) => {
+    const [write, lag] = [painter.writeAt(point), painter.lagAt(point)];
+    const ref = (lag && refTo.lag(lag)) ?? (write && refTo.write(write));
+    if (ref !== undefined && canExplain(state)) return () => explain(controller, ref);
+    if (write?.op === 'txn') return () => void controller.followTxnOf(write);
+    // A finger cannot hover, and a seek would take what followed the command off the chart.
+    const line = isTouch ? lineAt(point.x, reachOf(layout)) : null;
+    return line === null ? undefined : () => pointAt(line);
   };
-  const explainSlowest =
-    canExplain(state) && slowestUs > 0
-      ? () => void controller.explainSlowestWrite(painter.window.from, cursor)
-      : null;
+  const questions = [
+    slowestUs > 0 && {
+      words: say.story.chart.explainSlowest,
+      ask: () => explainSlowestWrite(controller, painter.window.from, cursor),
+    },
+    (state.journal?.lags.length ?? 0) > 0 && {
+      words: say.story.chart.explainLag,
+      ask: () => explainWorstLag(controller, painter.window.from, cursor, null),
+    },
+  ].flatMap((question) => (question === false || !canExplain(state) ? [] : question));
   return (
     <>
       <Seeker
@@ -73,6 +86,9 @@ export function ChartControls({
         stepUs={KEY_STEP_US * scenario.rate}
         leavesFocus
         pickAt={pickAt}
+        onPoint={(point) =>
+          pointAt(point === 'playhead' ? 'newest' : point && lineAt(point.x, reachOf(layout)))
+        }
         onGrab={() => {
           controller.pause();
           store.setState({ heldWindow: painter.window });
@@ -81,11 +97,12 @@ export function ChartControls({
         onSeek={(at) => void controller.seek(at)}
         onRelease={() => store.setState({ heldWindow: null })}
       />
+      {tip}
       {!layout.showsReads && (
         <CardButton
           open={isChoosing}
           setOpen={setChoosing}
-          card={(card) => <CurvesCard {...card} onExplain={explainSlowest} />}
+          card={(card) => <CurvesCard {...card} questions={questions} />}
           className="chart-title"
           title={say.latency.choose}
           style={titlePlace}
@@ -111,11 +128,6 @@ export function ChartControls({
   );
 }
 
-/** A waterfall needs the dock, which a lesson's frame and a broken rule do not have. */
-function canExplain(state: UiState): boolean {
-  return framedLesson(state) === null && brokenRuleOf(state.screen) === null;
-}
-
 /** A design beside its baseline; else the run with and without a click; else a legend, by default that of messages. */
 function Below({
   experiment,
@@ -138,9 +150,10 @@ function Comparison({ experiment, changefeed, state }: RowProps & { experiment: 
   const { episode, cursor } = state;
   const words = say.story.table;
   const { at, slowestWriteMs } = experiment.latest.with;
+  const from = episode?.from ?? 0;
   const heads =
     cursor - at > OUTDATED_US
-      ? words.first(at - (episode?.from ?? 0))
+      ? words.first(at - from)
       : words.heads(episode?.isMine ?? true, clicksIn(episode));
   return (
     <table className="stage-table">
@@ -152,21 +165,25 @@ function Comparison({ experiment, changefeed, state }: RowProps & { experiment: 
         </tr>
       </thead>
       <tbody>
-        {clickRows(experiment, changefeed).map(({ id, name, cells: [withIt, withoutIt], isLit }) => (
+        {clickRows(experiment, changefeed).map(({ id, lagOf, name, cells: [withIt, withoutIt], isLit }) => (
           <tr key={name}>
-            <th scope="row">
-              {id === 'slowestWriteMs' && slowestWriteMs !== null && canExplain(state) ? (
-                <button
-                  type="button"
-                  title={say.story.chart.explainSlowest}
-                  onClick={() => void controller.explainSlowestWrite(episode?.from ?? 0, at)}
-                >
-                  {name}
-                </button>
-              ) : (
-                name
-              )}
-            </th>
+            {lagOf === undefined ? (
+              <FigureName
+                name={name}
+                question={say.story.chart.explainSlowest}
+                ask={
+                  id === 'slowestWriteMs' && slowestWriteMs !== null && canExplain(state)
+                    ? () => explainSlowestWrite(controller, from, at)
+                    : null
+                }
+              />
+            ) : (
+              <FigureName
+                name={name}
+                question={say.story.chart.explainLag}
+                ask={canExplain(state) ? () => explainWorstLag(controller, from, at, lagOf) : null}
+              />
+            )}
             <td data-lit={isLit || undefined}>{withIt}</td>
             <td>{withoutIt}</td>
           </tr>

@@ -45,17 +45,19 @@ export function spaceNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]
   return { plots: plots.map((plot): Plot => ({ ...plot, notes: plot.notes?.map(place) ?? [] })), boxes };
 }
 
-/** A label that would be clipped, or lie on a note, moves to the other side of its point. Without room there, it is left out. */
+/** A label that would be clipped, or lie on a note or an earlier label, moves to the other side of its point. Without room there, it is left out. */
 export function fitLabels(pen: Pen, plot: Plot, axis: TimeAxis, notes: readonly Rect[]): Plot {
   const isInside = (x: number) => x >= plot.box.x && x <= plot.box.x + plot.box.w;
+  const taken = [...notes];
   const fit = (layer: PlotLayer): PlotLayer | [] => {
     if (layer.is !== 'label') return layer;
     const align = layer.align === 'right' ? 'left' : 'right';
     const mirrored: typeof layer = { ...layer, align, offset: { ...layer.offset, x: -layer.offset.x } };
     const fitting = [layer, mirrored].find((label) => {
       const box = labelBox(pen, label, plot, axis);
-      return [box.x, box.x + box.w].every(isInside) && !notes.some((note) => overlaps(grown(note, 2), box));
+      return [box.x, box.x + box.w].every(isInside) && !taken.some((note) => overlaps(grown(note, 2), box));
     });
+    if (fitting !== undefined) taken.push(labelBox(pen, fitting, plot, axis));
     return fitting ?? [];
   };
   return { ...plot, layers: plot.layers.flatMap(fit) };

@@ -12,8 +12,13 @@ import type { CardPlace } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { AxisSwitch } from './axis-switch.tsx';
 
+interface Question {
+  readonly words: string;
+  readonly ask: () => Promise<void>;
+}
+
 /** What can be added to the chart, each with its value at the playhead. */
-export function CurvesCard({ onExplain, ...place }: CardPlace & { onExplain: (() => void) | null }) {
+export function CurvesCard({ questions, ...place }: CardPlace & { questions: readonly Question[] }) {
   const { store } = usePage();
   const colours = useColours();
   const { series, seriesOn, showsWholeRun, at } = useUi((state) => ({
@@ -66,18 +71,19 @@ export function CurvesCard({ onExplain, ...place }: CardPlace & { onExplain: (()
           .map((id) => `${figure(id, (perS) => perS.toFixed(perS < 10 ? 1 : 0))} ${say.series[id]}`)
           .join(' · ')}
       </p>
-      {onExplain !== null && (
+      {questions.map(({ words, ask }) => (
         <button
+          key={words}
           type="button"
-          className="btn mt-2 mb-1 w-full"
+          className="btn mt-1.5 w-full last:mb-1"
           onClick={() => {
             place.onClose();
-            onExplain();
+            void ask();
           }}
         >
-          {say.story.chart.explainSlowest}
+          {words}
         </button>
-      )}
+      ))}
     </FloatingCard>
   );
 }

@@ -2,10 +2,14 @@ import { columnsOf, nameOfSide, rowsOf } from '../narration/design-table.ts';
 import { comparedNow } from '../state/baseline.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
-import { clicksIn } from '../narration/episode.ts';
+import { usePage } from '../state/context.ts';
+import { canExplain, explainWorstLag } from '../state/explain.ts';
+import { tenths } from '../strings/format.ts';
+import { FigureName } from './figure-name.tsx';
 
-/** A design's figures beside those of its baseline: since the visitor's click, or else of the whole run. */
+/** A design's figures beside those of its baseline: since the visitor's click, or else of the whole run. The baseline lacks the design, not the click. */
 export function DesignTable({ state }: { state: UiState }) {
+  const { controller } = usePage();
   const compared = comparedNow(state);
   if (compared === null)
     return <p className="chart-voice h-full content-center text-center">{say.waiting.twin}</p>;
@@ -16,9 +20,7 @@ export function DesignTable({ state }: { state: UiState }) {
     <table className="stage-table" data-design={compared.design}>
       <thead>
         <tr>
-          <th scope="col">
-            {summary.from === 0 ? whole : say.story.table.heads(true, clicksIn(state.episode))}
-          </th>
+          <th scope="col">{summary.from === 0 ? whole : say.designs.since(tenths(summary.from))}</th>
           {sides.map((side) => (
             <th key={nameOfSide(side, 'short')} scope="col">
               {nameOfSide(side, 'short')}
@@ -27,9 +29,17 @@ export function DesignTable({ state }: { state: UiState }) {
         </tr>
       </thead>
       <tbody>
-        {rowsOf(compared.design, sides).map(({ name, cells }) => (
+        {rowsOf(compared.design, sides).map(({ id, name, cells }) => (
           <tr key={name}>
-            <th scope="row">{name}</th>
+            <FigureName
+              name={name}
+              question={say.story.chart.explainLag}
+              ask={
+                id === 'worstLagMs' && canExplain(state)
+                  ? () => explainWorstLag(controller, summary.from, frame.at, null)
+                  : null
+              }
+            />
             {cells.map((cell, place) => (
               <td key={place}>{cell}</td>
             ))}

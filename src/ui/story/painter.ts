@@ -1,6 +1,6 @@
 import { TS_ZERO } from '../../model/ts.ts';
 import type { Brush } from '../base/canvas.ts';
-import { clamp, grown } from '../base/geometry.ts';
+import { clamp, contains, grown } from '../base/geometry.ts';
 import type { UiState } from '../state/store.ts';
 import { rateAt } from '../narration/pace.ts';
 import type { Palette } from '../theme/palette.ts';
@@ -23,14 +23,16 @@ import type { PaintContext, Scene } from '../stage/scene.ts';
 import { surfaceOf } from '../stage/surfaces.ts';
 import { addedLayers, highestOf } from './added-curves.ts';
 import { endOf } from '../chart/latency.ts';
-import { commandNotes } from './command-notes.ts';
+import { costNotes } from './cost-notes.ts';
+import type { LagSpot } from './cost-notes.ts';
 import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
-import { boxOf, fitLabels, labelBoxes, spaceNotes } from './chart-notes.ts';
+import { fitLabels, labelBoxes, spaceNotes } from './chart-notes.ts';
 import { designPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
 import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
 import { viewAgePlots } from './view-age-plots.ts';
 import type { WriteRow } from '../../model/journal.ts';
+import type { LagId } from '../../model/waterfall.ts';
 import type { Point } from '../base/geometry.ts';
 import { yOf } from '../chart/plot.ts';
 import { xOf } from '../chart/time-scale.ts';
@@ -45,8 +47,11 @@ export interface Fetched {
 }
 
 const USUAL_LAG_US = 1_200_000;
-const REACH_PX = 6;
-const FINGER_PX = 12;
+
+/** How near a pointer must come to a dot or a line of the chart. */
+export function reachOf({ isStacked }: Scene['layout']): number {
+  return isStacked ? 12 : 6;
+}
 
 /** Paints everything that moves on the stage and its chart. Between pictures it remembers only what makes motion smooth. */
 export class StagePainter {
@@ -63,6 +68,7 @@ export class StagePainter {
     readonly plot: Plot;
     readonly axis: TimeAxis;
   } | null = null;
+  private lagSpots: readonly LagSpot[] = [];
   private readonly arrows = new Arrows();
   private readonly easing = new Easing();
   private lastMs: number | null = null;
@@ -121,10 +127,10 @@ export class StagePainter {
       if (layout.bands.length > 0 && isOfFirst) paintFollowed(context, followedY);
     }
     if (layout.hasChart)
-      paintChart(context, window, (axis) => {
+      this.lagSpots = paintChart(context, window, (axis) => {
         const plots = (shown?.readPlots ?? writePlots)(context, axis, depthScale(depthUs, goalUs), ease);
         const plot = shown === null ? plots.find(({ box }) => box === layout.latency) : undefined;
-        const reachPx = layout.isStacked ? FINGER_PX : REACH_PX;
+        const reachPx = reachOf(layout);
         this.dots =
           plot === undefined ? null : { writes: state.journal?.writes ?? [], now, reachPx, plot, axis };
         return txns === null || shown !== null ? plots : txns.withTxnLayers(context, axis, plots);
@@ -143,6 +149,11 @@ export class StagePainter {
     return writes
       .filter((write) => write.at <= now && distanceOf(write) <= reachPx)
       .sort((a, b) => distanceOf(a) - distanceOf(b))[0];
+  }
+
+  /** The spike of lag whose peak or label is at a point of the stage. */
+  lagAt(point: Point): LagId | undefined {
+    return this.lagSpots.find(({ box }) => contains(box, point))?.lag;
   }
 
   /** Returns how deep the followed write has sunk. */
@@ -199,7 +210,11 @@ function writePlots(context: PaintContext, axis: TimeAxis, depth: Scale, ease: E
   return [latency, ...(lag === null ? [] : [lagPlot(context, axis, lag, depth)])];
 }
 
-function paintChart(context: PaintContext, window: TimeWindow, plotsOn: (axis: TimeAxis) => Plot[]): void {
+function paintChart(
+  context: PaintContext,
+  window: TimeWindow,
+  plotsOn: (axis: TimeAxis) => Plot[],
+): LagSpot[] {
   const { layout, colours, state, now, unit } = context;
   const axis: TimeAxis = {
     box: layout.timeline,
@@ -210,12 +225,13 @@ function paintChart(context: PaintContext, window: TimeWindow, plotsOn: (axis: T
   };
   const { plots, boxes } = spaceNotes(context, layout, plotsOn(axis));
   const placed = plots.map((plot) => fitLabels(context, plot, axis, boxes));
-  const names = commandNotes(context, axis, [
+  const costs = costNotes(context, axis, placed, [
     ...boxes,
     ...placed.flatMap((plot) => labelBoxes(context, plot, axis)),
   ]);
-  const avoids = [...boxes, ...names.map((name) => boxOf(context, name))];
+  const avoids = [...boxes, ...costs.boxes];
   const cursor = { at: now, colour: colours.ink, width: 1.3, avoids };
   paintShapes(context, shapesOf({ plots: placed, axis, cursor }, colours));
-  paintShapes(context, names);
+  paintShapes(context, costs.shapes);
+  return costs.spots;
 }

@@ -1,27 +1,22 @@
 import { useCallback, useMemo, useRef, useState } from 'react';
-import { withStageNames } from '../../model/log.ts';
 import type { MarkRow } from '../../model/series.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
-import { isContinuation, openEndOf } from '../../scenario/document/continuation.ts';
+import { openEndOf } from '../../scenario/document/continuation.ts';
 import { textWidth } from '../base/text-width.ts';
 import { pastShownUs, windowOf } from '../state/chart-window.ts';
-import { flagsOf } from '../state/timeline-flags.ts';
 import { usePage, useUi } from '../state/context.ts';
-import { withZoneNames } from '../base/zone-name.ts';
-import { stepWords } from '../state/command-words.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import type { Paint } from '../widgets/layer.tsx';
 import { Layer, useSize } from '../widgets/layer.tsx';
 import { useListeners } from '../widgets/listeners.ts';
-import { useRealIds } from '../widgets/use-ids.ts';
 import { FlagButton } from './flag-button.tsx';
 import { horizonOf, layoutStripFlags, momentAt, STRIP_H, stripAxis } from './layout-strip.ts';
 import type { StripAxis } from './layout-strip.ts';
 import type { StripTimes } from './paint-strip.ts';
 import { FLAG_FONT, paintFlags, paintTrack } from './paint-strip.ts';
-import { withNodeNames } from '../base/cause-words.ts';
+import { useFlags } from './use-flags.ts';
 
 const NO_MARKS: readonly MarkRow[] = [];
 
@@ -72,25 +67,13 @@ export function RunStrip() {
     };
   });
   const { w } = useSize(pane);
-  const withIds = useRealIds();
-  const zones = useUi((state) => state.scenario?.cluster.azs);
   const horizonUs = heldUs ?? grownUs;
   const axis = useMemo(() => stripAxis(w, horizonUs), [w, horizonUs]);
-  const flags = useMemo(() => {
-    const all = flagsOf({
-      // A run that is continued writes on, so “no writes in flight” no longer holds.
-      marks: commands.some(isContinuation) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
-      commands,
-      draft,
-      wordsOf: (command) => withZoneNames(stepWords(command, commands), { azs: zones ?? [] }),
-      refusedWords: say.timeline.refused,
-    });
-    return layoutStripFlags(
-      axis,
-      all.map((flag) => ({ ...flag, words: withStageNames(withNodeNames(withIds(flag.words))) })),
-      (words) => textWidth(words, FLAG_FONT) + 2,
-    );
-  }, [axis, marks, commands, draft, withIds, zones]);
+  const all = useFlags(marks, commands, draft);
+  const flags = useMemo(
+    () => layoutStripFlags(axis, all, (words) => textWidth(words, FLAG_FONT) + 2),
+    [axis, all],
+  );
   const paintStill = useCallback<Paint>(
     (ctx, _, colours) => paintFlags(ctx, axis, flags, colours),
     [axis, flags],

@@ -1,26 +1,117 @@
 import { X } from 'lucide-react';
+import type { ReactNode } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import { withStageNames } from '../../model/log.ts';
 import { formatDuration, formatMoment } from '../../model/time.ts';
 import { durationOf } from '../../model/waterfall.ts';
-import type { Waterfall, WaterfallRow } from '../../model/waterfall.ts';
+import type { LagRow, LagWaterfall, Stretch, Waterfall } from '../../model/waterfall.ts';
+import { lagOf } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
+import { lagRowName, lagRowReason, lagSentence } from './lag-words.ts';
 import { rowName, rowReason, sentenceOf, totalsOf, wordsNow } from './words.ts';
 import './waterfall.css';
 
-/** Why the selected write took as long as it did. */
+/** Why the selected write took as long as it did, or the selected lag was as large as it was. */
 export function WaterfallPanel() {
-  const { controller } = usePage();
-  const { write, frame } = useUi((state) => ({ write: state.waterfall, frame: state.shown }));
-  const words = wordsNow();
-  if (write === null || frame === null)
+  const { waterfall, frame, isLag } = useUi((state) => ({
+    waterfall: state.waterfall,
+    frame: state.shown,
+    isLag: lagOf(state.selection) !== null,
+  }));
+  if (waterfall === null || frame === null)
     return <p className="p-[14px] text-xs text-ink-3">{say.inspector.waiting}</p>;
+  if (waterfall === 'missing') return <Panel sentence={(isLag ? wordsNow().lag : wordsNow()).missing} />;
+  return 'request' in waterfall ? (
+    <OfWrite write={waterfall} frame={frame} />
+  ) : (
+    <OfLag lag={waterfall} frame={frame} />
+  );
+}
+
+function OfWrite({ write, frame }: { write: Waterfall; frame: Frame }) {
+  const { controller } = usePage();
+  const words = wordsNow();
+  const hasStartTs = write.rows.some(({ phase }) => phase !== null && phase !== 'start-ts');
+  const follow = async () => {
+    await controller.followTxnOf({ request: write.request, until: write.to });
+    showTool(controller, null);
+  };
+  return (
+    <Panel sentence={sentenceOf(write, frame)}>
+      <ol aria-label={words.table}>
+        {write.rows.map((row) => (
+          <Row
+            key={rowName(row)}
+            bars={row.bars}
+            whole={{ from: write.at, to: write.to }}
+            reason={rowReason(row, write, frame)}
+          >
+            <b data-failed={row.error !== null || undefined}>{rowName(row)}</b>
+            {row.count > 1 && <b> ×{row.count}</b>}
+            {row.stores.length > 0 && ` · ${withStageNames(row.stores.join(', '))}`}
+          </Row>
+        ))}
+      </ol>
+      <footer>
+        {totalsOf(write).map(({ is, us }) => (
+          <Total key={is} is={is} name={words.waits[is].name} us={us} />
+        ))}
+        <small>{words.began(write.request, formatMoment(write.at))}</small>
+        {hasStartTs && (
+          <button type="button" className="btn min-h-[24px]" onClick={() => void follow()}>
+            {words.follow}
+          </button>
+        )}
+      </footer>
+    </Panel>
+  );
+}
+
+function OfLag({ lag, frame }: { lag: LagWaterfall; frame: Frame }) {
+  const words = wordsNow();
+  const whole = { from: lag.at - lag.us, to: lag.at };
+  return (
+    <Panel sentence={lagSentence(lag, frame)}>
+      <ol aria-label={words.table}>
+        {lag.rows.map((row) => (
+          <Row
+            key={row.cause?.says.join() ?? ''}
+            bars={row.bars.map((bar) => ({ ...bar, is: kindOf(row) }))}
+            whole={whole}
+            reason={lagRowReason(row, lag, frame)}
+          >
+            <b data-failed={row.isFailure || undefined}>{lagRowName(row, frame)}</b>
+          </Row>
+        ))}
+      </ol>
+      <footer>
+        {[...new Set(lag.rows.map(kindOf))].map((is) => (
+          <Total
+            key={is}
+            is={is}
+            name={words.lag.kinds[is]}
+            us={durationOf(lag.rows.flatMap((row) => (kindOf(row) === is ? row.bars : [])))}
+          />
+        ))}
+        {whole.from >= 0 && <small>{words.lag.began(formatMoment(whole.from))}</small>}
+      </footer>
+    </Panel>
+  );
+}
+
+function kindOf({ cause, isFailure }: LagRow): 'usual' | 'failure' | 'step' {
+  if (cause === null) return 'usual';
+  return isFailure ? 'failure' : 'step';
+}
+
+function Panel({ sentence, children }: { sentence: string; children?: ReactNode }) {
+  const { controller } = usePage();
   return (
     <div className="waterfall" data-view="inspector">
       <header>
-        <h3>{write === 'missing' ? words.missing : sentenceOf(write, frame)}</h3>
+        <h3>{sentence}</h3>
         <button
           type="button"
           className="btn btn-ghost min-h-[24px] px-1"
@@ -31,26 +122,26 @@ export function WaterfallPanel() {
           <X size={14} />
         </button>
       </header>
-      {write !== 'missing' && (
-        <>
-          <ol aria-label={words.table}>
-            {write.rows.map((row) => (
-              <Row key={rowName(row)} row={row} write={write} frame={frame} />
-            ))}
-          </ol>
-          <Totals write={write} />
-        </>
-      )}
+      {children}
     </div>
   );
 }
 
-function Row({ row, write, frame }: { row: WaterfallRow; write: Waterfall; frame: Frame }) {
+interface RowProps {
+  readonly bars: readonly (Stretch & { readonly is: string })[];
+  /** The time that the track stands for. */
+  readonly whole: Stretch;
+  readonly reason: string;
+  /** Its name. */
+  readonly children: ReactNode;
+}
+
+function Row({ bars, whole, reason, children }: RowProps) {
   const { controller } = usePage();
   const now = useUi((state) => state.shownAt);
-  const { bars, count, stores, error } = row;
-  const share = (us: number) => `${(100 * us) / (write.to - write.at)}%`;
-  const at = bars[0]?.from ?? write.to;
+  const share = (us: number) => `${(100 * us) / (whole.to - whole.from)}%`;
+  // A changefeed can start from before the run.
+  const at = Math.max(0, bars[0]?.from ?? whole.to);
   return (
     <li>
       <button
@@ -58,48 +149,31 @@ function Row({ row, write, frame }: { row: WaterfallRow; write: Waterfall; frame
         title={wordsNow().seek(formatMoment(at))}
         onClick={() => void controller.seek(at)}
       >
-        <span className="waterfall-step">
-          <b data-failed={error !== null || undefined}>{rowName(row)}</b>
-          {count > 1 && <b> ×{count}</b>}
-          {stores.length > 0 && ` · ${withStageNames(stores.join(', '))}`}
-        </span>
+        <span className="waterfall-step">{children}</span>
         <span className="waterfall-time num">{formatDuration(durationOf(bars))}</span>
         <span className="waterfall-track" aria-hidden="true">
           {bars.map(({ is, from, to }) => (
-            <i key={from} data-wait={is} style={{ left: share(from - write.at), width: share(to - from) }} />
+            <i
+              key={from}
+              data-wait={is}
+              style={{ left: share(from - whole.from), width: share(to - from) }}
+            />
           ))}
-          {write.at <= now && now < write.to && (
-            <i data-playhead="" style={{ left: share(now - write.at) }} />
+          {whole.from <= now && now < whole.to && (
+            <i data-playhead="" style={{ left: share(now - whole.from) }} />
           )}
         </span>
-        <span className="waterfall-reason">{rowReason(row, write, frame)}</span>
+        <span className="waterfall-reason">{reason}</span>
       </button>
     </li>
   );
 }
 
-/** The key to the colours, with the time of each. */
-function Totals({ write }: { write: Waterfall }) {
-  const { controller } = usePage();
-  const words = wordsNow();
-  const hasStartTs = write.rows.some(({ phase }) => phase !== null && phase !== 'start-ts');
-  const follow = async () => {
-    await controller.followTxnOf({ request: write.request, until: write.to });
-    showTool(controller, null);
-  };
+/** The key to a colour, with its time. */
+function Total({ is, name, us }: { is: string; name: string; us: number }) {
   return (
-    <footer>
-      {totalsOf(write).map(({ is, us }) => (
-        <span key={is}>
-          <i data-wait={is} /> {words.waits[is].name} <b className="num">{formatDuration(us)}</b>
-        </span>
-      ))}
-      <small>{words.began(write.request, formatMoment(write.at))}</small>
-      {hasStartTs && (
-        <button type="button" className="btn min-h-[24px]" onClick={() => void follow()}>
-          {words.follow}
-        </button>
-      )}
-    </footer>
+    <span>
+      <i data-wait={is} /> {name} <b className="num">{formatDuration(us)}</b>
+    </span>
   );
 }

@@ -11,7 +11,7 @@ import { MoreVerbs } from '../../actions/verbs.tsx';
 import { useImported } from './use-imported.ts';
 import { tryEveryFailure } from '../../state/navigate.ts';
 
-type Verb = readonly [action: Action & { do: keyof Strings['commandNames']['verbs'] }, target: string];
+type Verb = readonly [action: Action & { do: keyof Strings['offers']['labels'] }, target: string];
 
 const PROCESS_VERBS = { up: 'kill', down: 'restart', paused: 'resume' } as const;
 
@@ -52,7 +52,7 @@ export function ImportedVerbs() {
           title={hasEnded ? say.story.verbs.why.ended : undefined}
           onClick={() => void (hasEnded || actAlone(controller, action))}
         >
-          <b>{say.commandNames.verbs[action.do]}</b> <small className="truncate">{target}</small>
+          <b>{say.offers.labels[action.do]}</b> <small className="truncate">{target}</small>
         </button>
       ))}
       <button type="button" className="story-verb max-sm:hidden!" onClick={() => void tryEveryFailure(page)}>

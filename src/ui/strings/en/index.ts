@@ -5,7 +5,6 @@ import { breaking } from './breaking.ts';
 import { builder } from './builder.ts';
 import { captures } from './captures.ts';
 import { causes } from './causes.ts';
-import { commandNames } from './command-names.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
@@ -49,7 +48,6 @@ export const en = {
   ...builder,
   ...captures,
   ...causes,
-  ...commandNames,
   ...charts,
   ...compare,
   ...course,

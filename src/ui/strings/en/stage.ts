@@ -119,11 +119,11 @@ export const stage = {
     failed: 'failed',
     now: 'now',
     noWrites: 'no writes',
-    testWrite: (us: number) => `test write: ${brief(us)}`,
+    testWrite: (action: string, us: number) => `${action}, test write: ${brief(us)}`,
     thisWrite: (us: number) => `this write: ${brief(us)}`,
-    actions: (actions: number) => `${actions} actions`,
-    refused: (name: string) => `${name}: refused`,
+    of: (changefeed: string, cause: string) => `${changefeed}: ${cause}`,
     explainSlowest: 'Explain the slowest write',
+    explainLag: 'Explain the worst lag',
     ghost: (isMine: boolean, clicks: number, isDeath: boolean) => {
       if (isMine) return `without your ${clicks === 1 ? 'click' : `${clicks} clicks`}`;
       return isDeath ? 'without the crash' : 'without it';

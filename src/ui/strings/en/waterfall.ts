@@ -9,7 +9,7 @@ const OPS: Readonly<Record<WriteOp, string>> = {
   txn: 'transaction',
 };
 
-/** Where a write's time went. The engine's causes are in the present tense, and so are these sentences. */
+/** Where the time of a write or a lag went. The engine's causes are in the present tense, and so are these sentences. */
 export const waterfall = {
   missing: 'The run has not made this write. It comes later, or an action has changed the run.',
   subject: (op: WriteOp, key: string | null) =>
@@ -65,6 +65,19 @@ export const waterfall = {
   began: (request: number, moment: string) => `request ${request}, made at ${moment}`,
   seek: (moment: string) => `Go to ${moment}`,
   follow: 'Follow on the stage',
+  lag: {
+    missing: 'The run has not had this lag. It comes later, or an action has changed the run.',
+    subjects: { changefeed: (id: string) => `changefeed ${id}`, view: (id: string) => `view ${id}` },
+    sentence: (moment: string, subject: string, lag: string, causes: readonly string[]) =>
+      `At ${moment}, ${subject} is ${lag} behind${causes.length === 0 ? ', as usual' : `: ${causes.join('; ')}`}.`,
+    kinds: { usual: 'Usual lag', failure: 'Failure', step: 'Recovery or work' },
+    usually: {
+      changefeed: 'what resolving, writing and reporting take in a healthy cluster',
+      view: 'what the changefeed and the next checkpoint take in a healthy cluster',
+    },
+    holds: (what: string) => `holds up ${what}`,
+    began: (moment: string) => `the wait of a change made at ${moment}`,
+  },
 };
 
 export type WaterfallWords = typeof waterfall;

@@ -55,4 +55,17 @@ export const waterfallZh: WaterfallWords = {
   began: (request, moment) => `请求 ${request}，发起于 ${moment}`,
   seek: (moment) => `跳到 ${moment}`,
   follow: '在舞台上跟踪',
+  lag: {
+    missing: '这次运行中还没有这段延迟：它发生在之后，或者某个操作改变了运行。',
+    subjects: { changefeed: (id) => `changefeed ${id}`, view: (id) => `视图 ${id}` },
+    sentence: (moment, subject, lag, causes) =>
+      `在 ${moment}，${subject} 落后 ${lag}${causes.length === 0 ? '，与平时相同' : `：${causes.join('；')}`}。`,
+    kinds: { usual: '平时的延迟', failure: '故障', step: '恢复或处理中' },
+    usually: {
+      changefeed: '健康集群中推进 resolved ts、写入下游和上报进度所需的时间',
+      view: '健康集群中 changefeed 和下一个 checkpoint 所需的时间',
+    },
+    holds: (what) => `阻塞了：${what}`,
+    began: (moment) => `即 ${moment} 的一次变更所等待的时间`,
+  },
 };

@@ -4,7 +4,6 @@ import { breaking } from './breaking.ts';
 import { builder } from './builder.ts';
 import { captures } from './captures.ts';
 import { causes } from './causes.ts';
-import { commandNames } from './command-names.ts';
 import { charts } from './charts.ts';
 import { compare } from './compare.ts';
 import { course } from './course.ts';
@@ -51,7 +50,6 @@ export const zh: Strings = {
   ...diagrams,
   ...dock,
   ...causes,
-  ...commandNames,
   ...charts,
   ...time,
   ...touch,

@@ -115,11 +115,11 @@ export const stage: Said<typeof english> = {
     failed: '失败',
     now: '现在',
     noWrites: '没有写入',
-    testWrite: (us) => `测试写入：${brief(us)}`,
+    testWrite: (action, us) => `${action}，测试写入：${brief(us)}`,
     thisWrite: (us) => `这次写入：${brief(us)}`,
-    actions: (actions) => `${actions} 次操作`,
-    refused: (name) => `${name}：被拒绝`,
+    of: (changefeed, cause) => `${changefeed}：${cause}`,
     explainSlowest: '解释最慢的写入',
+    explainLag: '解释最大的同步延迟',
     ghost: (isMine, clicks, isDeath) => {
       if (isMine) return `不做你的${clicks === 1 ? '' : ` ${clicks} 次`}操作时`;
       return isDeath ? '不宕机时' : '未发生时';

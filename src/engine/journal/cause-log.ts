@@ -1,0 +1,154 @@
+import { lastAtOrBelow } from '../../base/bisect.ts';
+import { haveSameRoot, needsAction } from '../../model/cause.ts';
+import type { Cause } from '../../model/cause.ts';
+import type { Cost, CostCause } from '../../model/cost.ts';
+import type { LagPoint } from '../../model/journal.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import { hasReaders } from '../../scenario/workloads/traits.ts';
+import { lateUsOf, ofChangefeed } from '../causes/changefeed.ts';
+import { writeWaits } from '../causes/clients.ts';
+import { causeOf, isStop } from '../causes/finding.ts';
+import { Present } from '../causes/present.ts';
+import { viewCause } from '../causes/view.ts';
+import { START_TS_US } from '../figures/age-log.ts';
+import type { AgeLog } from '../figures/age-log.ts';
+import type { Meter } from '../figures/meter.ts';
+import { changefeedLags, viewsOf } from '../outcome/delivery.ts';
+import { readerWaits } from '../reads/index.ts';
+import type { Run } from '../run/run.ts';
+
+/** The usual lag is the median of so many of the newest peaks that nothing has raised. With fewer than the least, it is not known. */
+const USUAL_PEAKS = { least: 2, most: 9 };
+/** Healthy peaks differ by about this much. */
+const JITTER_US = 50_000;
+
+/** A stretch of time in which every sample found the same cause. */
+export interface Hold extends Omit<CostCause, 'us'> {
+  readonly to: SimTime;
+}
+
+/** What has kept writes, one reader, one changefeed or one view waiting. */
+export class Track {
+  /** By their ends. Those of a lag do not overlap. */
+  private holds: Hold[] = [];
+  private calmPeaks: LagPoint[] = [];
+  /** Stands in for the usual lag until that is known. */
+  private boundUs = 0;
+
+  constructor(
+    readonly of: Cost['of'],
+    readonly id: string,
+  ) {}
+
+  /** When the newest hold ended. */
+  get endedAt(): SimTime {
+    return this.holds.at(-1)?.to ?? 0;
+  }
+
+  /** Notes a cause that the sample at `now` has found. If it is new, it began at `earliest` or later. */
+  note(cause: Cause, previous: SimTime, now: SimTime, earliest: SimTime): void {
+    const { says, chain, fault, sinceMs } = cause;
+    const lasting = this.holds.splice(this.endingAfter(previous - 1));
+    const known = lasting.find((hold) => haveSameRoot(hold, cause));
+    const from = known?.from ?? Math.min(now, Math.max(earliest, Math.round(sinceMs * US_PER_MS)));
+    const isFailure =
+      fault !== null || needsAction(cause) || says[0] === 'cause.down' || says[0] === 'cause.paused';
+    const hold = { says, chain, from, isFailure, ...known, to: now };
+    this.holds.push(...lasting.filter((each) => each !== known), hold);
+  }
+
+  /** Learns the usual lag from the peaks since the previous sample. `boundUs` is the most that a healthy cluster takes. */
+  notePeaks(log: AgeLog, previous: SimTime, now: SimTime, boundUs: number): void {
+    this.boundUs = boundUs;
+    for (const peak of log.curve(previous, now)?.points ?? []) {
+      const since = peak.at - peak.us;
+      if (peak.at <= previous || peak.us > boundUs || since <= START_TS_US) continue;
+      if (!this.between(since, peak.at).some(({ isFailure }) => isFailure)) this.calmPeaks.push(peak);
+    }
+  }
+
+  knowsUsual(at: SimTime): boolean {
+    return (this.calmPeaks[USUAL_PEAKS.least - 1]?.at ?? Infinity) <= at;
+  }
+
+  usualUs(at: SimTime): number {
+    if (!this.knowsUsual(at)) return this.boundUs;
+    const count = lastAtOrBelow(this.calmPeaks, (peak) => peak.at <= at) + 1;
+    const newest = this.calmPeaks.slice(Math.max(0, count - USUAL_PEAKS.most), count);
+    return newest.map(({ us }) => us).sort((a, b) => a - b)[(newest.length - 1) >> 1] ?? 0;
+  }
+
+  /** The holds that touch a stretch of time, cut to it. */
+  between(from: SimTime, to: SimTime): Hold[] {
+    return this.holds
+      .slice(this.endingAfter(from))
+      .filter((hold) => hold.from <= to)
+      .map((hold) => ({ ...hold, from: Math.max(from, hold.from), to: Math.min(to, hold.to) }));
+  }
+
+  truncate(at: SimTime): void {
+    this.holds = this.between(-Infinity, at).filter(({ from }) => from < at);
+    this.calmPeaks = this.calmPeaks.filter((peak) => peak.at <= at);
+  }
+
+  private endingAfter(at: SimTime): number {
+    return lastAtOrBelow(this.holds, ({ to }) => to <= at) + 1;
+  }
+}
+
+/** `causes/` knows only the present. This asks it at each of the run's samples, and keeps the answers. */
+export class CauseLog {
+  private readonly all = new Map<string, Track>();
+  private sampledAt: SimTime = 0;
+
+  get tracks(): Track[] {
+    return [...this.all.values()];
+  }
+
+  /** The samples of a replay are ignored. */
+  sample(run: Run, meter: Meter): void {
+    const [previous, { now }] = [this.sampledAt, run.world];
+    if (now <= previous) return;
+    this.sampledAt = now;
+    const at = new Present(run);
+    // An outage is noticed only after a while, so its first cause reaches back to where it began.
+    const noteOutage = (track: Track, cause: Cause) =>
+      track.note(cause, previous, now, Math.min(previous, track.endedAt));
+    const noteLag = (track: Track, cause: Cause | null, excessUs: number) => {
+      if (cause !== null)
+        track.note(cause, previous, now, Math.max(track.endedAt, Math.min(previous, now - excessUs)));
+    };
+
+    for (const { cause } of writeWaits(at)) noteOutage(this.track('writes', ''), cause);
+    for (const { reader, cause } of hasReaders(run.scenario) ? readerWaits(at) : [])
+      noteOutage(this.track('reader', reader), cause);
+    for (const [id, { ageUs }] of changefeedLags(run)) {
+      const [track, log] = [this.track('changefeed', id), meter.changefeeds.get(id)];
+      const excessUs = ageUs - track.usualUs(now);
+      const isRaised = excessUs > JITTER_US;
+      // A stop upstream raises the lag only after the checkpoint has passed what was already on its way.
+      const found = isRaised || at.isDisturbed ? ofChangefeed(id, at) : null;
+      if (found !== null && (isRaised || isStop(found))) noteLag(track, causeOf(found, 0), excessUs);
+      if (log !== undefined) track.notePeaks(log, previous, now, lateUsOf(id, at));
+    }
+    for (const view of viewsOf(run)) {
+      const [track, log] = [this.track('view', view.id), meter.views.get(view.id)];
+      noteLag(track, viewCause(view, at), (view.ageUs ?? 0) - track.usualUs(now));
+      if (log !== undefined)
+        track.notePeaks(log, previous, now, lateUsOf(view.changefeed, at) + 2 * view.stepUs);
+    }
+  }
+
+  /** Forgets the samples after `at`. */
+  truncate(at: SimTime): void {
+    this.sampledAt = at;
+    for (const track of this.all.values()) track.truncate(at);
+  }
+
+  private track(of: Cost['of'], id: string): Track {
+    const track = this.all.get(`${of} ${id}`) ?? new Track(of, id);
+    this.all.set(`${of} ${id}`, track);
+    return track;
+  }
+}

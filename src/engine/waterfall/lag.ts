@@ -1,0 +1,76 @@
+import { haveSameRoot } from '../../model/cause.ts';
+import type { SimTime } from '../../model/time.ts';
+import { durationOf } from '../../model/waterfall.ts';
+import type { LagRow, Stretch } from '../../model/waterfall.ts';
+import type { CauseStatement } from '../../model/words/causes.ts';
+import type { Hold, Track } from '../journal/cause-log.ts';
+import { SAMPLE_US } from '../run/rates.ts';
+
+/** A healthy cluster does these all the time. */
+const ORDINARY: ReadonlySet<CauseStatement[0]> = new Set([
+  'cause.catching-up',
+  'cause.next-round',
+  'cause.view-checkpoint',
+]);
+const UNEXPLAINED = { says: ['cause.unknown'], chain: [], isFailure: false } as const;
+
+/**
+ * A lag is the wait of the oldest change that has not arrived. This divides that wait into the usual lag, and what was in the way.
+ * The usual lag takes the time in which nothing was, and then the earliest.
+ */
+export function lagRows(track: Track, to: SimTime, lagUs: number): LagRow[] {
+  const pieces = piecesOf(track, to - lagUs, to);
+  const rank = ({ says }: Hold) => (says === UNEXPLAINED.says ? 0 : ORDINARY.has(says[0]) ? 1 : 2);
+  const idleUs = durationOf(pieces.filter((piece) => rank(piece) === 0));
+  const usualUs = track.usualUs(to);
+  // Peaks vary, and a sample comes late. Neither deserves a row.
+  const isAboutUsual = idleUs < usualUs + 2 * SAMPLE_US && idleUs > (track.knowsUsual(to) ? usualUs : 0);
+  let leftUs = isAboutUsual ? idleUs : usualUs;
+  const usual: Stretch[] = [];
+  const rest = pieces
+    .toSorted((a, b) => rank(a) - rank(b))
+    .flatMap((piece) => {
+      const from = Math.min(piece.to, piece.from + leftUs);
+      leftUs -= from - piece.from;
+      if (from > piece.from) usual.push({ from: piece.from, to: from });
+      return from < piece.to ? { ...piece, from } : [];
+    })
+    .sort(byStart);
+  const firsts = rest.filter((piece, i) => rest.findIndex((each) => haveSameRoot(each, piece)) === i);
+  return [
+    { cause: null, isFailure: false, bars: joined(usual) },
+    ...firsts.map(({ says, chain, isFailure }) => ({
+      cause: { says, chain },
+      isFailure,
+      bars: joined(rest.filter((piece) => haveSameRoot(piece, { says }))),
+    })),
+  ];
+}
+
+/** Covers a stretch without a gap. A cause lasts until the next one begins, if no sample lies between them. */
+function piecesOf(track: Track, from: SimTime, to: SimTime): Hold[] {
+  const pieces: Hold[] = [];
+  const reach = (end: SimTime) => {
+    const last = pieces.at(-1);
+    const start = last?.to ?? from;
+    if (last !== undefined && end - start <= SAMPLE_US) pieces[pieces.length - 1] = { ...last, to: end };
+    else if (end > start) pieces.push({ ...UNEXPLAINED, from: start, to: end });
+  };
+  for (const hold of track.between(from, to)) {
+    reach(hold.from);
+    pieces.push(hold);
+  }
+  reach(to);
+  return pieces;
+}
+
+function joined(stretches: readonly Stretch[]): Stretch[] {
+  const bars: Stretch[] = [];
+  for (const { from, to } of stretches.toSorted(byStart))
+    bars.push({ from: bars.at(-1)?.to === from ? (bars.pop()?.from ?? from) : from, to });
+  return bars;
+}
+
+function byStart(a: Stretch, b: Stretch): number {
+  return a.from - b.from;
+}

@@ -1,0 +1,36 @@
+import type { EntityRef } from '../../model/inspection.ts';
+import type { SimTime } from '../../model/time.ts';
+import { refTo } from '../base/refs.ts';
+import type { Controller } from './controller.ts';
+import { framedLesson } from './lesson.ts';
+import { brokenRuleOf } from './screen.ts';
+import type { UiState } from './store.ts';
+import { withTool } from './tools.ts';
+
+/** A waterfall needs the dock, which a lesson's frame and a broken rule do not have. */
+export function canExplain(state: UiState): boolean {
+  return framedLesson(state) === null && brokenRuleOf(state.screen) === null;
+}
+
+/** Selects a write or a lag, and opens its waterfall. */
+export function explain(controller: Controller, ref: EntityRef): void {
+  controller.pause();
+  controller.store.setState(withTool('inspector'));
+  controller.select(ref);
+}
+
+export async function explainSlowestWrite(controller: Controller, from: SimTime, to: SimTime): Promise<void> {
+  const write = await controller.ask((engine) => engine.slowestWrite(from, to));
+  if (write !== null) explain(controller, refTo.write(write));
+}
+
+/** Of the changefeed or view `only`, or else of any. */
+export async function explainWorstLag(
+  controller: Controller,
+  from: SimTime,
+  to: SimTime,
+  only: string | null,
+): Promise<void> {
+  const lag = await controller.ask((engine) => engine.worstLag(from, Math.floor(to), only));
+  if (lag !== null) explain(controller, refTo.lag(lag));
+}

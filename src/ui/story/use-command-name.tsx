@@ -1,0 +1,42 @@
+import { useState } from 'react';
+import type { SimTime } from '../../model/time.ts';
+import type { Rect } from '../base/geometry.ts';
+import { shareOf, xOf } from '../chart/time-scale.ts';
+import type { TimeWindow } from '../state/chart-window.ts';
+import type { UiState } from '../state/store.ts';
+import { useFlags } from '../transport/use-flags.ts';
+
+/**
+ * Names a command's line only while it is pointed at, because a name that stayed would seem to explain what lies below it. The
+ * keyboard points at the newest one.
+ */
+export function useCommandName({ marks, commands, cursor }: UiState, box: Rect, window: TimeWindow) {
+  const [pointed, point] = useState<SimTime | 'newest' | null>(null);
+  const shown = useFlags(marks, commands, null).filter(
+    ({ at, command }) => command !== null && window.from <= at && at <= cursor,
+  );
+  const at = pointed === 'newest' ? shown.at(-1)?.at : pointed;
+  const words = shown.flatMap((flag) => (flag.at === at ? flag.words : [])).join('\n');
+  const share = shareOf(window, at ?? 0);
+  const style = {
+    left: box.x + share * box.w,
+    top: box.y + 2,
+    maxWidth: box.w,
+    translate: `${-100 * share}%`,
+  };
+  return {
+    point,
+    lineAt(x: number, reachPx: number): SimTime | null {
+      const distanceOf = (flag: { at: SimTime }) => Math.abs(xOf({ box, window }, flag.at) - x);
+      return (
+        shown.filter((flag) => distanceOf(flag) <= reachPx).sort((a, b) => distanceOf(a) - distanceOf(b))[0]
+          ?.at ?? null
+      );
+    },
+    tip: (
+      <span role="status" className="chart-command" style={style}>
+        {words}
+      </span>
+    ),
+  };
+}

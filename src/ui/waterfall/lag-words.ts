@@ -1,0 +1,41 @@
+import type { Frame } from '../../model/frame.ts';
+import { formatMoment } from '../../model/time.ts';
+import { durationOf } from '../../model/waterfall.ts';
+import type { LagRow, LagWaterfall } from '../../model/waterfall.ts';
+import { tellOnStage } from '../base/cause-words.ts';
+import { brief, sentenceCase } from '../strings/format.ts';
+import { wordsNow } from './words.ts';
+
+type Names = Pick<Frame, 'azs' | 'tables'>;
+
+/** The longest cause, and the failure that it follows from, if that is another one. */
+export function lagSentence({ of, id, at, us, rows }: LagWaterfall, names: Names): string {
+  const { lag, hindered } = wordsNow();
+  const longest = rows
+    .filter(({ cause }) => cause !== null)
+    .sort((a, b) => durationOf(b.bars) - durationOf(a.bars));
+  const told = [longest[0], longest.find(({ isFailure }) => isFailure)];
+  const causes = rows.flatMap((row) =>
+    row.cause !== null && told.includes(row)
+      ? hindered(brief(durationOf(row.bars)), tellOnStage(row.cause.says, names))
+      : [],
+  );
+  return lag.sentence(formatMoment(at + 1), lag.subjects[of](id), brief(us), causes);
+}
+
+export function lagRowName({ cause }: LagRow, names: Names): string {
+  if (cause === null) return wordsNow().lag.kinds.usual;
+  const words = tellOnStage(cause.says, names);
+  // An id such as `pd-1` keeps its spelling.
+  return /^[a-z]+ /.test(words) && !cause.says[0].startsWith('cause.view') ? sentenceCase(words) : words;
+}
+
+/** What waits for the cause, innermost last. */
+export function lagRowReason({ cause }: LagRow, { of }: LagWaterfall, names: Names): string {
+  const { lag } = wordsNow();
+  if (cause === null) return lag.usually[of];
+  const links = cause.chain
+    .filter(([kind]) => kind.startsWith('via.'))
+    .map((link) => tellOnStage(link, names));
+  return links.length === 0 ? '' : lag.holds(links.at(-1) ?? '');
+}
