@@ -11,6 +11,8 @@ export interface Message {
   /** `area.verb`, e.g. `raft.batch`, `raw.put`, `pd.tso-request`. */
   readonly kind: string;
   readonly bytes: number;
+  /** How many of its bytes are log entries. */
+  readonly payloadBytes?: number;
 }
 
 /** A message for a process that is gone, as it reaches the one that has its address now. */

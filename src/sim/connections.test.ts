@@ -304,6 +304,25 @@ test('traffic is counted by ordered pair of zones and by kind', () => {
   expect([...world.traffic.byKind()]).toEqual([['toy', 400]]);
 });
 
+test('a message counts as traffic once it has crossed, and never if it does not', () => {
+  const world = connected();
+  const counted = () => world.traffic.byLink()[0]?.messages;
+  cut(world);
+  sendNumbers(world, 'a', 'b', 1, 2);
+  runTo(world, 15 * MS);
+  expect(counted()).toBe(1);
+  world.external(() => world.pause('b'));
+  world.healFault('a');
+  runTo(world, 20 * MS);
+  world.external(() => world.resume('b'));
+  runTo(world, 25 * MS);
+  expect(counted()).toBe(3);
+  world.external(() => world.kill('b'));
+  sendNumbers(world, 'a', 'b', 3);
+  runTo(world, 40 * MS);
+  expect([counted(), world.process('b').crossZoneBytes]).toEqual([3, 300]);
+});
+
 test('times of a connection that have passed say nothing: a world that forgets them runs on as another', () => {
   const worlds = [toyWorld(2), toyWorld(2)] as const;
   const [settled, other] = worlds;

@@ -26,6 +26,8 @@ export interface Delivery {
   readonly epoch: number;
   /** Decided when it was sent, or by hand on its way; told when it would have arrived. */
   readonly fate: Fate;
+  /** Its way was clear when it was sent, so it is in the traffic already. Any other counts only if it arrives. */
+  readonly isCounted: boolean;
 }
 
 export interface LocalItem {

@@ -29,6 +29,8 @@ export class Direction {
   lastDueAt: SimTime = 0;
   /** When the last byte handed to the link will have left. */
   freeAt: SimTime = 0;
+  /** The sum of `payloadBytes` of the messages that have crossed. */
+  payloadBytes = 0;
   readonly rng: Rng;
 
   constructor(rng: Rng) {
@@ -58,6 +60,7 @@ export class Direction {
     copy.pinging = this.pinging;
     copy.lastDueAt = this.lastDueAt;
     copy.freeAt = this.freeAt;
+    copy.payloadBytes = this.payloadBytes;
     return copy;
   }
 }

@@ -14,7 +14,7 @@ export const isLoss = (prospect: Prospect): prospect is Loss => typeof prospect 
 
 export function prospectOf(
   world: World,
-  { epoch, fate }: Delivery,
+  { epoch, fate }: Pick<Delivery, 'epoch' | 'fate'>,
   from: Process,
   to: Process,
   direction: Direction,

@@ -7,7 +7,7 @@ export interface LinkTotals {
   messages: number;
 }
 
-/** Bytes and messages sent since the start, by ordered AZ pair and by kind of message. */
+/** Bytes and messages that have crossed since the start, by ordered AZ pair and by kind of message. */
 export class Traffic {
   private readonly links = new Map<ZoneId, Map<ZoneId, LinkTotals>>();
   private readonly kinds = new Map<string, number>();

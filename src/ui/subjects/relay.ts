@@ -29,10 +29,15 @@ export function relayAt(frame: Frame): RelayPicture {
   const all = frame.replication?.copies ?? [];
   const most = Math.max(0, ...all.map(({ bytesPerS }) => bytesPerS));
   const isUp = (store: StoreId) => stores.some(({ id, health }) => id === store && health !== 'down');
-  // The rates are those of the last second, but without a leader nothing is sent now.
+  const isCut = (from: StoreId, to: StoreId) =>
+    frame.links.some((link) => link.cut && link.from === zoneOf(from) && link.to === zoneOf(to));
+  // The rates are those of the last second, but nothing flows now without a leader, or through a cut.
   const isLed = upstreamRegions(frame.regions).some(({ leader }) => leader !== 0);
   const recent = (isLed ? all : [])
-    .filter(({ from, to, bytesPerS }) => bytesPerS >= most * SHARE_MIN && isUp(from) && isUp(to))
+    .filter(
+      ({ from, to, bytesPerS }) =>
+        bytesPerS >= most * SHARE_MIN && isUp(from) && isUp(to) && !isCut(from, to),
+    )
     .map((copy) => ({ ...copy, isPaid: zoneOf(copy.from) !== zoneOf(copy.to) }));
   const leads = (store: StoreId) => store === region?.leader;
   // The copies of a former leader, or of another Region's, would be counted on top and drawn as a follower's.

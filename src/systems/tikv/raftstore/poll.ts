@@ -255,18 +255,19 @@ function flushOutbox(s: Store, ctx: Context): void {
   s.posted = false;
   for (const [store, items] of s.outbox) {
     if (items.length === 0) continue;
-    const batch: RaftBatch = { kind: 'raft.batch', bytes: batchBytes(s, store, items), items };
+    const batch = batchOf(s, store, items);
     const { promised } = s.timestamps;
     ctx.send(s.processOf(store), promised === TS_ZERO ? batch : { ...batch, promised });
     s.outbox.set(store, EMPTY);
   }
 }
 
-function batchBytes(s: Store, to: StoreId, items: readonly RegionRaftMessage[]): number {
+function batchOf(s: Store, to: StoreId, items: readonly RegionRaftMessage[]): RaftBatch {
   const traffic = s.meter.to(to);
+  const before = traffic.payload;
   let bytes = 0;
   for (const { message } of items) bytes += traffic.count(message);
-  return bytes;
+  return { kind: 'raft.batch', bytes, payloadBytes: traffic.payload - before, items };
 }
 
 /* ---- the disk ---------------------------------------------------------------------------------------------- */
