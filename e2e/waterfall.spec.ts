@@ -16,8 +16,7 @@ import { canvasTest, paintedTexts, SCREENS } from './labels.ts';
 
 const answer = (page: Page) => page.locator('.waterfall h3');
 const rows = (page: Page) => page.getByRole('list', { name: 'Where the time went' }).getByRole('button');
-const OUTAGE =
-  /The put of “.+” takes 1\.\d+ s and \d+ retries: .*store 3 is down and Region \d has no leader/;
+const OUTAGE = /The put of “.+” takes 1\.\d+ s and \d+ retries: .*store 3 is down/;
 
 const LAG = /^At 5\.\d+ s, changefeed cf-1 is 4\.\d s behind: for about 2\.\d s, capture B is down\.$/;
 

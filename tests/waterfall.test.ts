@@ -3,6 +3,7 @@ import { must } from '../src/base/assert.ts';
 import { createCore } from '../src/engine/core.ts';
 import type { EngineCore } from '../src/engine/core.ts';
 import { WriteReplay } from '../src/engine/waterfall/replay.ts';
+import { linkOf } from '../src/model/cause.ts';
 import type { Action } from '../src/model/command.ts';
 import { latencyOf } from '../src/model/journal.ts';
 import type { TraceRecord } from '../src/model/trace.ts';
@@ -105,19 +106,41 @@ test('a dead store is blamed until the election, and the retries are folded', ()
   const { core, records } = open('a-store-dies');
   core.advance(6 * S);
   const write = slowest(core);
-  const [, region] =
-    /store 3 is down and Region (\d+) has no leader\.$/.exec(sentenceOf(write, core.frame())) ?? [];
+  expect(sentenceOf(write, core.frame())).toMatch(/store 3 is down\.$/);
+  const region = linkOf(must(write.obstacle, 'an obstacle'), 'via.leader')?.[1];
   const elected = records.find(
     ({ at, event }) =>
       at > write.at &&
       event.kind === 'raft.role-changed' &&
       event.role === 'leader' &&
-      event.region === Number(region),
+      event.region === region,
   );
   expect((write.obstacle?.us ?? 0) / ((elected?.at ?? 0) - write.at)).toBeCloseTo(1, 1);
   expect(write.retries).toBeGreaterThan(write.rows.length);
   const [first, last] = [write.rows.at(0), write.rows.at(-1)].map((row) => rowName(must(row, 'a row')));
   expect([first, last]).toEqual(['Attempt: connection lost', 'Apply and reply']);
+});
+
+test('a Region whose leader is only cut off is not said to have none', () => {
+  const { core } = open('a-store-dies');
+  core.rewrite([
+    { at: 2 * S, do: 'fault', id: 'cut', fault: 'partition-az', with: { az: 'az-2' } },
+    { at: 2.6 * S, do: 'heal', id: 'cut' },
+  ]);
+  core.advance(3 * S);
+  const sentence = sentenceOf(slowest(core), core.frame());
+  expect(sentence).toMatch(/store 2 is cut off in zone 2\.$/);
+  expect(sentence).not.toContain('no leader');
+});
+
+test('a write that fails at once gives its obstacle no duration', () => {
+  const { core } = after('ycsb-a', 4 * S, { do: 'kill', process: 'pd-1' });
+  const failed = core.journal(S, core.at).writes.filter(({ outcome }) => outcome === 'failed');
+  expect(failed.length).toBeGreaterThan(2);
+  for (const write of failed.slice(-3))
+    expect(sentenceOf(must(replay(core, write), 'waterfall'), core.frame())).toMatch(
+      /fails after [\d.]+ ms[^:]*: pd-1 is down\.$/,
+    );
 });
 
 test('a dead capture is not blamed', () => {

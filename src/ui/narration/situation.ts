@@ -5,7 +5,7 @@ import type { Frame } from '../../model/frame.ts';
 import type { Delivery } from '../../model/outcome.ts';
 import type { WaitStatement } from '../../model/words/causes.ts';
 import { tellOnStage } from '../base/cause-words.ts';
-import { upstreamRegions } from '../base/lookup.ts';
+import { regionsById, upstreamRegions } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { heldBackWords } from './design-effects.ts';
 import { markNames } from './markup.ts';
@@ -107,7 +107,10 @@ function commonWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): 
   const first = cause.chain[0]?.[0];
   const regions = what[0] === 'waiter.writes' && typeof what[1] !== 'number' ? what[1] : [];
   if (cause.says[0] === 'cause.changefeed-paused') return words.changefeedStopped(cause.says[1]);
-  if (isRootTold && first === 'via.leader' && regions.length > 0) return words.noLeader(regions);
+  // A wait for a leader does not say that there is none: it may only be out of reach.
+  const isLeaderless =
+    regions.length > 0 && regions.every((id) => regionsById(frame.regions).get(id)?.leader === 0);
+  if (isRootTold && first === 'via.leader' && isLeaderless) return words.noLeader(regions);
   const isProcessTold = isRootTold && cause.fault === null;
   if (isProcessTold && first === 'via.span' && cause.end === 'lease') return words.spansStand;
   if (!isDeadEnd(cause)) return null;

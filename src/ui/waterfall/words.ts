@@ -1,8 +1,8 @@
-import { linkOf } from '../../model/cause.ts';
 import type { Frame } from '../../model/frame.ts';
+import { WAITS_US } from '../../model/journal.ts';
 import { formatDuration } from '../../model/time.ts';
 import { durationOf, WAITS } from '../../model/waterfall.ts';
-import type { Obstacle, Waterfall, WaterfallRow } from '../../model/waterfall.ts';
+import type { Waterfall, WaterfallRow } from '../../model/waterfall.ts';
 import { tellOnStage, withAccountNames } from '../base/cause-words.ts';
 import { waterfall as inEnglish } from '../strings/en/waterfall.ts';
 import { brief } from '../strings/format.ts';
@@ -33,10 +33,12 @@ function reasonOf(write: Waterfall, names: Names): string | null {
   const { obstacle, error, rows } = write;
   const words = wordsNow();
   const us = write.to - write.at;
+  // The moment for which such a write met its obstacle would read as the length of the outage.
+  const failsAtOnce = error !== null && us < WAITS_US;
   if (obstacle !== null && obstacle.us >= TELLING_SHARE * us)
     return words.hindered(
-      obstacle.us >= WHOLE_SHARE * us ? null : brief(obstacle.us),
-      obstacleWords(obstacle, names),
+      failsAtOnce || obstacle.us >= WHOLE_SHARE * us ? null : brief(obstacle.us),
+      tellOnStage(obstacle.says, names),
     );
   if (error !== null) return tellOnStage(error, names);
   const lost = longest(
@@ -51,13 +53,9 @@ function reasonOf(write: Waterfall, names: Names): string | null {
 /** A slow disk is on a write's path from the start, but does not explain a step that took no time. */
 export function rowReason({ obstacle, error }: WaterfallRow, { at, to }: Waterfall, names: Names): string {
   if (obstacle === null) return '';
-  return error !== null || obstacle.us > (1 - WHOLE_SHARE) * (to - at) ? obstacleWords(obstacle, names) : '';
-}
-
-function obstacleWords(obstacle: Obstacle, names: Names): string {
-  const region = linkOf(obstacle, 'via.leader')?.[1];
-  const cause = tellOnStage(obstacle.says, names);
-  return region === undefined ? cause : wordsNow().noLeader(cause, region);
+  return error !== null || obstacle.us > (1 - WHOLE_SHARE) * (to - at)
+    ? tellOnStage(obstacle.says, names)
+    : '';
 }
 
 export function rowName({ phase, error, bars }: WaterfallRow): string {

@@ -25,7 +25,6 @@ export const waterfall = {
     `${subject} ${took}${retries === 0 ? '' : ` and ${retries === 1 ? 'one retry' : `${retries} retries`}`}${why === null ? '' : `: ${why}`}.`,
   hindered: (time: string | null, obstacle: string) =>
     time === null ? obstacle : `for about ${time}, ${obstacle}`,
-  noLeader: (cause: string, region: number) => `${cause} and Region ${region} has no leader`,
   lost: (time: string, error: string) => `it loses ${time} to the error “${error}”`,
   spent: (time: string, on: string) => `it spends ${time} ${on}`,
   waits: {

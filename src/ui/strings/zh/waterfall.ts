@@ -15,7 +15,6 @@ export const waterfallZh: WaterfallWords = {
   sentence: (subject, took, retries, why) =>
     `${subject}${took}${retries === 0 ? '' : `，重试 ${retries} 次`}${why === null ? '' : `：${why}`}。`,
   hindered: (time, obstacle) => (time === null ? obstacle : `其中约 ${time}，${obstacle}`),
-  noLeader: (cause, region) => `${cause}，Region ${region} 没有 leader`,
   lost: (time, error) => `错误“${error}”耗去 ${time}`,
   spent: (time, on) => `其中 ${time} 用于${on}`,
   waits: {
