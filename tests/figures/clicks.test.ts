@@ -3,6 +3,7 @@ import { must } from '../../src/base/assert.ts';
 import { click } from '../../src/engine/free-play.ts';
 import { changed } from '../../src/engine/outcome/testing.ts';
 import { engineOf as checkedEngineOf, storyOf } from '../../src/engine/testing.ts';
+import type { Frame } from '../../src/model/frame.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { otherRecovery } from '../../src/scenario/document/baselines.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
@@ -98,6 +99,44 @@ test('the mean is of all writes up to the playhead', () => {
   expect(
     wrongCells([[name, cells[0]]], { doc, records: recordsOf(doc, to), from, to, waitsUs: Infinity }),
   ).toEqual([]);
+});
+
+function litRows(story: ScenarioDoc, seconds: number, ...clicks: string[]): string[] {
+  const { experiment } = toldOf(runOf(story, seconds, ...clicks), story, 0, Infinity);
+  return clickRows(must(experiment, 'an experiment'), null).flatMap(({ name, isLit }) => (isLit ? name : []));
+}
+
+test('retries light only their own row', () => {
+  expect(litRows(storyOf('ycsb-a'), 4, '2s splitRegion region=1')).toEqual(['Writes retried']);
+});
+
+test('a wait of seconds against its absence is lit before the experiment is decided', () => {
+  expect(litRows(FIRST, 3.5, '2s kill process=store-1', '2.6s kill process=capture-b')).toEqual([
+    'Slowest write',
+    'Writes that waited',
+  ]);
+});
+
+test('a cut-off leader is not said to be gone', () => {
+  const engine = runOf(FIRST, 2.4, '2s fault id=f fault=partition-az az=az-2');
+  expect(engine.frame().regions.filter(({ leader }) => leader === 2)).not.toEqual([]);
+  expect(toldOf(engine, FIRST).plain).not.toContain('no leader');
+});
+
+test('nothing flows into a zone that is cut off, or is billed for it', () => {
+  const story = storyOf('fr-vs-leader');
+  const billOf = (frame: Frame) => frame.replication?.usdPerMonth ?? NaN;
+  const engine = runOf(story, 2, '2s fault id=f fault=partition-az az=az-2');
+  const before = engine.frame();
+  const inside = before.stores.flatMap(({ id, az }) => (az === 'az-2' ? id : []));
+  engine.advance(2.2 * US_PER_S, Infinity, true);
+  expect(relayAt(engine.frame()).copies.filter(({ to, isPaid }) => isPaid && inside.includes(to))).toEqual(
+    [],
+  );
+  engine.advance(3.5 * US_PER_S, Infinity, true);
+  const frame = engine.frame();
+  expect(frame.replication?.copies.filter(({ to }) => inside.includes(to))).toEqual([]);
+  expect(billOf(frame) / billOf(before)).toBeCloseTo(0.5, 1);
 });
 
 test('slowness that outlasts the experiment is told', () => {

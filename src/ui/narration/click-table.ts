@@ -5,13 +5,16 @@ import { say } from '../strings/index.ts';
 import { effectOn } from './effect.ts';
 import { figureWords } from './figure-words.ts';
 
+/** A write that waits for this many times the other run's slowest is no chance, even before further pairs of runs confirm it. */
+const STALL_FACTOR = 10;
+
 export interface ClickRow {
   readonly id?: FigureId;
   /** The changefeed or view whose worst lag it is. */
   readonly lagOf?: string | null;
   readonly name: string;
   readonly cells: readonly [withIt: string, withoutIt: string];
-  /** Its difference has been confirmed. */
+  /** Its difference is no chance. */
   readonly isLit: boolean;
 }
 
@@ -26,18 +29,17 @@ function writeRows(experiment: ExperimentState): ClickRow[] {
   const service = effectOn(experiment, 'withoutService') ?? effectOn(experiment, 'failedWrites');
   const hasWaits = a.waitedWrites + b.waitedWrites > 0;
   const hasFailures = a.failedWrites + b.failedWrites > 0;
-  const isRetryNews = !hasWaits && a.retriedWrites > b.retriedWrites;
-  const direction = service === undefined ? Number(isRetryNews) : Math.sign(service.b - service.a);
-  const row = (name: string, id: FigureId): ClickRow => {
+  const row = (name: string, id: FigureId, direction: number): ClickRow => {
     const cells = [figureWords(id, a[id]), figureWords(id, b[id])] as const;
     return { id, name, cells, isLit: cells[0] !== cells[1] && ((a[id] ?? 0) - (b[id] ?? 0)) * direction > 0 };
   };
-  const slowest = row(words.slowest, 'slowestWriteMs');
-  if (hasFailures)
-    return [{ ...slowest, isLit: slowest.isLit && hasWaits }, row(words.failed, 'failedWrites')];
-  if (hasWaits) return [slowest, row(words.waited, 'waitedWrites')];
+  const direction =
+    service === undefined ? Number(stallsAlone(a, b)) - Number(stallsAlone(b, a)) : service.b - service.a;
+  const slowest = row(words.slowest, 'slowestWriteMs', hasWaits ? direction : 0);
+  if (hasFailures) return [slowest, row(words.failed, 'failedWrites', direction)];
+  if (hasWaits) return [slowest, row(words.waited, 'waitedWrites', direction)];
   const latency = effectOn(experiment, 'latency');
-  const retried = row(words.retried, 'retriedWrites');
+  const retried = row(words.retried, 'retriedWrites', 1);
   // A slowed test write would raise the mean, as if the others were slower.
   if (experiment.pair.testWrites.length > 0) return [slowest, retried];
   if (latency === undefined || a.meanWriteMs === null || b.meanWriteMs === null) return [slowest, retried];
@@ -45,6 +47,12 @@ function writeRows(experiment: ExperimentState): ClickRow[] {
   const cells = [`${a.meanWriteMs.toFixed(2)} ms`, `${b.meanWriteMs.toFixed(2)} ms`] as const;
   const agrees = (a.meanWriteMs - b.meanWriteMs) * (latency.b - latency.a) > 0;
   return [{ name: words.mean, cells, isLit: agrees && cells[0] !== cells[1] }, retried];
+}
+
+function stallsAlone(own: Figures, other: Figures): boolean {
+  return (
+    own.waitedWrites > 0 && (own.slowestWriteMs ?? 0) > STALL_FACTOR * (other.slowestWriteMs ?? Infinity)
+  );
 }
 
 function lagRows(experiment: ExperimentState, changefeed: string | null): ClickRow[] {
