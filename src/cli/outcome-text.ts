@@ -143,7 +143,7 @@ function harmParts({ wrong, wrongTables, lost }: Delivery): string[] {
 }
 
 function deliveryLine(each: Delivery): string {
-  const { id, kind, state, lagMs, starting, lacking, sinceMs, restarts, why } = each;
+  const { id, kind, state, lagMs, starting, lacking, overtaken, sinceMs, restarts, why } = each;
   const hasError = sinceMs !== null && state === 'behind';
   const since = sinceMs === null ? '' : ` since ${moment(sinceMs)}`;
   const lack = lacking === 0 ? 'lacks nothing' : `lacks changes of ${counted(lacking ?? 0, 'key')}`;
@@ -152,6 +152,7 @@ function deliveryLine(each: Delivery): string {
     ...(lagMs === null ? [] : [`${span(lagMs)} ${kind === 'view' ? 'old' : 'behind'}`]),
     // One that is stuck may owe a schema change or a watermark, which are no keys.
     ...(lacking === null || (lacking === 0 && isStuck(each)) ? [] : [lack]),
+    ...(overtaken === undefined ? [] : [`${counted(overtaken, 'key')} behind the checkpoint after a scan`]),
     ...harmParts(each),
     ...(hasError ? [`in error${since}`] : []),
     ...(restarts > 0 ? [counted(restarts, 'restart')] : []),

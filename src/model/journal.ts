@@ -55,13 +55,11 @@ export interface Checkpoint {
   readonly ts: Ts;
   /** Its age when it was published. */
   readonly ageUs: number;
-  /** How long a checkpoint of this changefeed has lately stood before the next one came. */
-  readonly periodUs: number;
 }
 
-/** Where the curve stands at `now`; a printed lag is the outcome's. It holds the sawtooth's peak, and grows only once the next checkpoint is overdue. */
-export function lagAt({ at, ageUs, periodUs }: Checkpoint, now: SimTime): number {
-  return ageUs + Math.max(periodUs, now - at);
+/** The checkpoint's age at `now`. */
+export function lagAt({ at, ageUs }: Checkpoint, now: SimTime): number {
+  return ageUs + Math.max(0, now - at);
 }
 
 /** A row that a capture has written to its target. */

@@ -163,12 +163,14 @@ export interface Delivery {
   readonly kind: 'changefeed' | 'view';
   /** `behind`: it is in error, or something has not arrived and the lag exceeds three election timeouts plus two of its usual steps. */
   readonly state: 'following' | 'behind' | 'stopped' | 'failed' | 'finished' | 'removed' | 'lost';
-  /** PD's time minus the checkpoint, or minus an older change that the target lacks; or a view's age. Null once it has ended. */
+  /** PD's time minus the checkpoint, or a view's age. Null once it has ended. */
   readonly lagMs: number | null;
   /** It has no checkpoint yet, or no query can read the view yet. */
   readonly starting: boolean;
   /** Keys whose newest change has not arrived. Null for a view, and where no target can be compared. */
   readonly lacking: number | null;
+  /** Keys that lack a change below the checkpoint, because a raw scan sent only their newest version, which is still on its way. Absent: none. */
+  readonly overtaken?: number;
   /** Keys that differ although the checkpoint has passed them. */
   readonly wrong: number;
   /** Tables that a missed schema change has left unlike upstream's. Absent: none. */

@@ -20,6 +20,11 @@ export function isCheckpointRefuted({ safety }: Outcome, delivery: Delivery | un
   return delivery !== undefined && (delivery.wrong + delivery.lost > 0 || delivery.wrongTables !== undefined);
 }
 
+/** Whether a target has every change up to its checkpoint right now. Overtaken keys lack one only for a while. */
+export function isCompleteToCheckpoint(outcome: Outcome, delivery: Delivery | undefined): boolean {
+  return delivery?.overtaken === undefined && !isCheckpointRefuted(outcome, delivery);
+}
+
 export function isAnyCheckpointRefuted(outcome: Outcome): boolean {
   return outcome.delivery.some((each) => isCheckpointRefuted(outcome, each));
 }

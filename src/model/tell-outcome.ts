@@ -174,14 +174,20 @@ export function tellDelivery(outcome: Outcome): OutcomeStatement[] {
   );
   if (worst !== null) told.push(...tellStuck(worst, nameOf(worst)));
   if (stuck.length > 1) told.push(['outcome.more-stuck', stuck.length - 1]);
-  if (views.length > 0) return [...told, ...tellViews(views, stuck.length === 0)];
+  const overtaken = changefeeds.flatMap((each): OutcomeStatement[] =>
+    each.overtaken === undefined ? [] : [['outcome.overtaken', nameOf(each), each.overtaken]],
+  );
+  if (views.length > 0) return [...told, ...overtaken, ...tellViews(views, stuck.length === 0)];
 
   const last = furthestBehind(changefeeds, 'changefeed');
-  if (told.length > 0 || last === null) return told;
+  if (told.length > 0 || last === null) return [...told, ...overtaken];
   if (last.starting) return [['outcome.starting', nameOf(last)]];
   const hasAll =
     atRest && changefeeds.every(({ lacking }) => (lacking ?? 0) === 0) && !isAnyCheckpointRefuted(outcome);
-  return [hasAll ? ['outcome.has-all', nameOf(last)] : ['outcome.follows', nameOf(last), last.lagMs ?? 0]];
+  return [
+    hasAll ? ['outcome.has-all', nameOf(last)] : ['outcome.follows', nameOf(last), last.lagMs ?? 0],
+    ...overtaken,
+  ];
 }
 
 /** What a changefeed that does not follow is doing, since when, and why. */

@@ -179,12 +179,9 @@ export class DownstreamEquality extends CheckBase {
           ? this.lackOf(scope, key)
           : null,
       );
-      const wrong = tally.count('wrong');
-      const lacking = tally.count('on-its-way') + tally.count('overtaken') + wrong;
-      if (this.isTwoWay) return { changefeed, lacking, wrong: 0 };
-      let oldest = Infinity;
-      for (const key of tally.keysWith('overtaken')) oldest = Math.min(oldest, this.missedTs.get(key));
-      return { changefeed, lacking, wrong, ...(oldest < Infinity && { overtakenTs: oldest as Ts }) };
+      const [wrong, overtaken] = [tally.count('wrong'), tally.count('overtaken')];
+      const lacking = tally.count('on-its-way') + overtaken + wrong;
+      return this.isTwoWay ? { changefeed, lacking, wrong: 0 } : { changefeed, lacking, wrong, overtaken };
     });
   }
 

@@ -5,7 +5,6 @@ import { hullOf, rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
-import { minTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Cause, Caveat } from '../../model/verdict.ts';
 import { keysNamed, someKeys } from '../../model/verdict.ts';
@@ -68,8 +67,8 @@ class Debt {
   there = new Map<string, readonly Ts[]>();
   /** By key, the newest version that an incremental scan sent: older ones are owed no more. */
   scanned = new Map<string, Ts>();
-  /** By key, the oldest version that the checkpoint has passed for that reason, until a newer one arrives. */
-  overtaken = new Map<string, Ts>();
+  /** Keys with a version that the checkpoint has passed for that reason, until a newer one arrives. */
+  overtaken = new Set<string>();
   range: KeyRange | null = null;
   startTs: Ts | null = null;
   /** An operator has set the start: older subscriptions do not lower it. */
@@ -94,7 +93,7 @@ class Debt {
     copy.owed = this.owed.slice();
     copy.there = new Map(this.there);
     copy.scanned = new Map(this.scanned);
-    copy.overtaken = new Map(this.overtaken);
+    copy.overtaken = new Set(this.overtaken);
     copy.range = this.range;
     copy.overwritten = this.overwritten;
     copy.startTs = this.startTs;
@@ -135,14 +134,11 @@ class TargetCompleteness extends CheckBase {
   arrivals(): readonly Arrival[] {
     return this.targets()
       .filter(({ changefeed }) => this.debts.get(changefeed)?.range !== null)
-      .map(({ changefeed, missing, stale, extra }) => {
-        const overtaken = [...(this.debts.get(changefeed)?.overtaken.values() ?? [])];
-        return {
-          changefeed,
-          lacking: missing + stale + extra,
-          ...(overtaken.length > 0 && { overtakenTs: overtaken.reduce(minTs) }),
-        };
-      });
+      .map(({ changefeed, missing, stale, extra }) => ({
+        changefeed,
+        lacking: missing + stale + extra,
+        overtaken: this.debts.get(changefeed)?.overtaken.size ?? 0,
+      }));
   }
 
   rowsByTable(): Readonly<Record<number, number>> {
@@ -351,7 +347,7 @@ class TargetCompleteness extends CheckBase {
         range !== null && startTs !== null && ts > startTs && this.holds(changefeed, range, key, ts);
       if (!mine) continue;
       if (ts < (debt.scanned.get(key) ?? 0)) {
-        if (debt.shown.get(this.keys.idOf(key)) < ts && !debt.overtaken.has(key)) debt.overtaken.set(key, ts);
+        if (debt.shown.get(this.keys.idOf(key)) < ts) debt.overtaken.add(key);
         continue;
       }
       this.evaluations++;

@@ -1,5 +1,6 @@
 import { lastAtOrBelow } from '../../base/bisect.ts';
 import type { Age } from '../../model/figure-table.ts';
+import { lagAt } from '../../model/journal.ts';
 import type { Checkpoint, LagCurve, LagPoint } from '../../model/journal.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -40,13 +41,8 @@ export class AgeLog {
       return;
     }
     const { ts, ageUs } = reached;
-    if (ts === last?.ts && Math.abs(ageUs - grownTo(at, last)) < US_PER_MS) return;
-    // The shorter of the last two gaps, because a stall says nothing about the usual rhythm.
-    const periodUs =
-      last === null || last.ts === TS_ZERO || last.ts === ts
-        ? 0
-        : Math.min(at - last.at, last.at - (steps.at(-2)?.at ?? -Infinity));
-    steps.push({ at, checkpoint: { at, ts, ageUs, periodUs } });
+    if (ts === last?.ts && Math.abs(ageUs - lagAt(last, at)) < US_PER_MS) return;
+    steps.push({ at, checkpoint: { at, ts, ageUs } });
   }
 
   /** When it took its first step; Infinity if it has not. */
@@ -89,7 +85,7 @@ export class AgeLog {
   /** Null before it exists, and after its end. */
   ageAt(at: SimTime): number | null {
     const checkpoint = this.steps[this.indexAt(at)]?.checkpoint ?? null;
-    return checkpoint && grownTo(at, checkpoint);
+    return checkpoint && lagAt(checkpoint, at);
   }
 
   worst(from: SimTime, to: SimTime): number | null {
@@ -112,7 +108,7 @@ export class AgeLog {
     for (let i = end; i >= 0 && (points.at(-1)?.at ?? Infinity) >= from; i--) {
       const { at, checkpoint } = steps[i] as Step;
       const aged = steps[i - 1]?.checkpoint ?? checkpoint;
-      if (aged !== null) points.push({ at, us: grownTo(at, aged) });
+      if (aged !== null) points.push({ at, us: lagAt(aged, at) });
     }
     return { points: points.reverse(), checkpoint: steps[end]?.checkpoint ?? null };
   }
@@ -172,8 +168,4 @@ export function greatest(values: readonly (number | null)[]): number | null {
 
 function hasLeftStart({ at, checkpoint }: Step): boolean {
   return checkpoint !== null && at - checkpoint.ageUs > START_TS_US;
-}
-
-function grownTo(now: SimTime, { at, ageUs }: Checkpoint): number {
-  return ageUs + now - at;
 }

@@ -7,7 +7,7 @@ import { SECOND_CLUSTER } from '../../model/outcome.ts';
 import { DEFAULT_SINK, parseSinkUri, serverOf } from '../../model/sink-uri.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
-import { minTs, physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { isLostUpstream } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { DeliveryReason } from '../../model/words/outcome.ts';
@@ -37,16 +37,17 @@ const UNTROUBLED = { sinceMs: null, why: null, restarts: 0 } as const;
 export function deliveryOf(run: Run, { arrivals, caveats }: Compared, at = new Present(run)): Delivery[] {
   const changefeeds = [...run.conductor.askedAt.keys()].map((id): Delivery => {
     const arrival = arrivals.find(({ changefeed }) => changefeed === id);
-    const lag = changefeedLagUs(run, id, arrival?.overtakenTs);
+    const lag = changefeedLagUs(run, id);
     const starting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
     const cause = lag === null ? null : changefeedCause(id, lag, at);
     const lacking = arrival?.lacking ?? null;
-    const wrongTables = arrival?.wrongTables ?? [];
+    const { wrongTables = [], overtaken = 0 } = arrival ?? {};
     return {
       ...{ id, kind: 'changefeed', ...conditionOf(run, id, lag, cause), cause, lagMs: inMs(lag), starting },
       // It does not owe what came after its target ts.
       lacking: lacking !== null && endOf(run, id) === 'finished' ? (arrival?.wrong ?? 0) : lacking,
       wrong: run.conductor.lost ? 0 : (arrival?.wrong ?? 0),
+      ...(lag === null || overtaken === 0 ? {} : { overtaken }),
       ...(wrongTables.length === 0 ? {} : { wrongTables }),
       ...{ lost: lostBy(id, targetOf(run, id), caveats), target: targetOf(run, id) },
     };
@@ -69,7 +70,7 @@ export function viewLags(run: Run): Map<string, Reached> {
 }
 
 /** Null once it has ended. Where PD's clock cannot tell, the time for which its checkpoint has stood is the least that it can be. */
-export function changefeedLagUs(run: Run, id: ChangefeedId, overtakenTs: Ts = TS_MAX): number | null {
+export function changefeedLagUs(run: Run, id: ChangefeedId): number | null {
   if (endOf(run, id) !== null) return null;
   const { world, watch, conductor } = run;
   const position = watch.positions.changefeeds.get(id);
@@ -79,7 +80,7 @@ export function changefeedLagUs(run: Run, id: ChangefeedId, overtakenTs: Ts = TS
     const ageUs = world.now - (conductor.askedAt.get(id) ?? 0);
     return typeof startTs === 'number' ? Math.max(ageUs, lagUs(pdTimeUs(world), startTs)) : ageUs;
   }
-  const us = lagUs(pdTimeUs(world), minTs(position.checkpoint, overtakenTs));
+  const us = lagUs(pdTimeUs(world), position.checkpoint);
   return us < 0 ? world.now - position.movedAt : us;
 }
 

@@ -67,6 +67,7 @@ type SummarySentences = {
   'outcome.has-failed': [id: string, sinceMs: number, why: DeliveryReason | CauseStatement];
   'outcome.more-stuck': [count: number];
   'outcome.wrong': [name: DeliveryName, keys: number];
+  'outcome.overtaken': [name: DeliveryName, keys: number];
   'outcome.views-follow': [count: number, oldestMs: number];
   'outcome.views-old': [count: number, oldestMs: number, changefeedsFollow: boolean];
   'outcome.views-stopped': [count: number, why: DeliveryReason | CauseStatement];
@@ -179,6 +180,8 @@ export const outcomeWords: WordsFor<OutcomeSentences> = {
     `${some(count, 'other changefeed')} ${verb(count, 'does', 'do')} not follow either.`,
   'outcome.wrong': (name, keys) =>
     `${some(keys, 'key')} that ${name} should have by now ${verb(keys, 'is', 'are')} wrong.`,
+  'outcome.overtaken': (name, keys) =>
+    `${capital(name)} has ${counted(keys, 'key')} behind its checkpoint: a scan skipped older versions.`,
   'outcome.views-follow': (count, oldestMs) =>
     `${some(count, 'view')} ${verb(count, 'is', 'are at most')} ${span(oldestMs)} old.`,
   'outcome.views-old': (count, oldestMs, changefeedsFollow) =>

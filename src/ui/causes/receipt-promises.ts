@@ -166,9 +166,10 @@ function pairNear(order: Order, moment: SimTime, records: readonly TraceRecord[]
 }
 
 function waitOf({ at, outcome }: Frame): Pick<ValueReceipt, 'told' | 'found' | 'waitUs'> {
-  const lagMs = furthestBehind(outcome.delivery, 'changefeed')?.lagMs ?? null;
+  const { lagMs = null, overtaken } = furthestBehind(outcome.delivery, 'changefeed') ?? {};
   const seconds = (us: number) => `${(us / 1e6).toFixed(1)} s`;
-  const copiedUpTo = lagMs === null ? '–' : seconds(Math.max(0, at - lagMs * US_PER_MS));
+  const copiedUpTo =
+    lagMs === null || overtaken !== undefined ? '–' : seconds(Math.max(0, at - lagMs * US_PER_MS));
   return {
     told: { label: 'now', at: null, value: seconds(at) },
     found: { label: 'copiedUpTo', at: null, value: copiedUpTo },

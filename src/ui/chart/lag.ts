@@ -9,17 +9,16 @@ const RISE_STEPS = 16;
 /** A peak this many times the lag after it is no ordinary tooth of the sawtooth. */
 const LARGE_DROP = 1.5;
 
-/** The peaks up to `end`, and from the last of them the rise of a checkpoint that stands still. */
+/** The peaks up to `end`, and then the age of the newest checkpoint, so that the curve ends at the lag of that moment. */
 export function lagsUntil({ points, checkpoint }: LagCurve, end: SimTime): Sample[] {
-  const peaks = samplesOf(points.filter(({ at }) => at <= end));
-  const stepUs = medianStepUs(peaks);
-  if (checkpoint === null) return withDrops(peaks, stepUs);
-  const due = checkpoint.at + checkpoint.periodUs;
-  const moments =
-    end <= due
-      ? [end]
-      : Array.from({ length: RISE_STEPS + 1 }, (_, i) => due + (end - due) * (i / RISE_STEPS) ** 2);
-  return withDrops([...peaks, ...moments.map((at) => ({ at, value: lagAt(checkpoint, at) }))], stepUs);
+  const peaks = withDrops(samplesOf(points.filter(({ at }) => at <= end)));
+  if (checkpoint === null) return peaks;
+  const from = Math.min(checkpoint.at, end);
+  const moments = Array.from(
+    { length: RISE_STEPS + 1 },
+    (_, i) => from + (end - from) * (i / RISE_STEPS) ** 2,
+  );
+  return [...peaks, ...moments.map((at) => ({ at, value: lagAt(checkpoint, at) }))];
 }
 
 function medianStepUs(peaks: readonly Sample[]): number {
@@ -28,7 +27,8 @@ function medianStepUs(peaks: readonly Sample[]): number {
 }
 
 /** A checkpoint catches up in an instant. A slope down to the next peak would show a lag that was already gone. */
-function withDrops(samples: readonly Sample[], stepUs: number): Sample[] {
+function withDrops(samples: readonly Sample[]): Sample[] {
+  const stepUs = medianStepUs(samples);
   return samples.flatMap((peak, i) => {
     const next = samples[i + 1] ?? peak;
     const overdueUs = Math.max(0, next.at - peak.at - stepUs);

@@ -1,7 +1,7 @@
 import type { TargetRow } from '../../model/frame.ts';
 import type { SentLine, SorterView } from '../../model/sorter-view.ts';
 import type { Ts } from '../../model/ts.ts';
-import { isAnyCheckpointRefuted, isResolvedTsRefuted } from '../../model/refuted.ts';
+import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';
 import { rect, type Rect } from '../base/geometry.ts';
 import { fit } from '../base/text-width.ts';
 import type { RowProps } from '../stage/spot.tsx';
@@ -24,7 +24,9 @@ export function SorterStage({ axis, layout: stage, frame, changefeed, staging, s
   const { conceals = [] } = staging;
   const target = frame.targets.find((each) => each.changefeed === changefeed);
   const balances = conceals.includes('sum') ? null : (target?.balances ?? null);
-  const isRefuted = isResolvedTsRefuted(frame.outcome) || isAnyCheckpointRefuted(frame.outcome);
+  const { outcome } = frame;
+  const isComplete =
+    !isResolvedTsRefuted(outcome) && outcome.delivery.every((each) => isCompleteToCheckpoint(outcome, each));
   return (
     <Sized>
       {(sheet) => {
@@ -40,7 +42,7 @@ export function SorterStage({ axis, layout: stage, frame, changefeed, staging, s
               data-watermark={view.watermark}
               data-depth={view.depth}
             >
-              <Labels {...props} saysComplete={layout.sent.length > 1 && !isRefuted} balances={balances} />
+              <Labels {...props} saysComplete={layout.sent.length > 1 && isComplete} balances={balances} />
               <Figure {...props} balances={balances} />
               {view.process === null ? (
                 <>

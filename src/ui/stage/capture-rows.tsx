@@ -297,12 +297,14 @@ function lagWords({
     const isDue = state.scenario?.cluster.changefeeds.some(({ id }) => id === changefeed) === true;
     return isDue ? [words.starting, words.startingMeans] : [words.noChangefeed, ''];
   }
+  const overtaken = delivery.overtaken === undefined ? '' : words.overtakenKeys(delivery.overtaken);
   if (delivery.cause !== null)
-    return [words.behind(lagUs), words.waitsFor(tellOnStage(delivery.cause.says, frame))];
+    return [words.behind(lagUs), overtaken + words.waitsFor(tellOnStage(delivery.cause.says, frame))];
   if (isStarting(delivery)) return [words.starting, words.startingMeans];
   if (typeof txns?.atTarget === 'string') return [words.behind(lagUs), txns.atTarget];
   if (isCheckpointRefuted(frame.outcome, delivery))
-    return [words.behind(lagUs), delivery.wrong > 0 ? words.wrongKeys(delivery.wrong) : ''];
+    return [words.behind(lagUs), delivery.wrong > 0 ? words.wrongKeys(delivery.wrong) : overtaken];
+  if (overtaken !== '') return [words.behind(lagUs), overtaken];
   const { cachedUs, safeIntervalUs } = rawDelaysUs(scenario);
   const isMostlyRawKv =
     Math.min(cachedUs, safeIntervalUs) >= US_PER_S && lagUs > cachedUs + safeIntervalUs / 2;

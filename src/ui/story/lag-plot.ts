@@ -20,7 +20,7 @@ import { say } from '../strings/index.ts';
 import { addedKey, addedLayers } from './added-curves.ts';
 import { figureNotes, markLayers } from '../chart/stage-notes.ts';
 
-/** Steps of the checkpoint up to this share of the lag would only make the dot tremble. */
+/** Steps of the checkpoint up to this share of the lag would only make its figure tremble during play. */
 const SMALL_TEETH = 0.2;
 
 export function curvesOf({ state }: PaintContext): readonly LagCurve[] {
@@ -124,22 +124,21 @@ function figures(
   values: ValueAxis,
   curve: LagCurve | undefined,
 ): Shape[] {
-  const { colours, frame, now, unit, changefeed } = context;
+  const { colours, frame, now, unit, changefeed, state } = context;
   const { box } = values;
   const words = say.story.chart;
   const within = (y: number) => clamp(y - 4, box.y + 12, box.y + box.h - Math.max(12, 28 * unit));
   const us = context.lagUs ?? lagUsOf(frame, changefeed);
   if (us !== null && curve !== undefined && curve.checkpoint !== null) {
-    // The curve joins the peaks, and the figure is the lag of this moment. Under large teeth the dot leaves the curve for it.
-    const peakUs = lagAt(curve.checkpoint, now);
-    const end = {
-      x: xOf(axis, now),
-      y: yOf(values, curve.checkpoint.periodUs > SMALL_TEETH * peakUs ? us : peakUs),
-    };
+    const ageUs = lagAt(curve.checkpoint, now);
+    const end = { x: xOf(axis, now), y: yOf(values, ageUs) };
+    const peakUs = curve.points.at(-1)?.us ?? 0;
+    const isSteady = state.playing && curve.checkpoint.ageUs > (1 - SMALL_TEETH) * peakUs;
+    const figureUs = isSteady ? Math.max(ageUs, peakUs) : ageUs;
     const meaning = isStarting(deliveryOf(frame, changefeed)) ? say.story.stage.starting : words.behind;
     return [
       { is: 'circles', points: [end], radius: 4, colour: colours.deep },
-      ...figureNotes(context, axis, within(end.y), tenths(us), meaning, colours.deep),
+      ...figureNotes(context, axis, within(yOf(values, figureUs)), tenths(us), meaning, colours.deep),
     ];
   }
   if (frame.recovery === null) return [];

@@ -18,7 +18,7 @@ import type { PaintContext } from '../stage/scene.ts';
 import { paintLine, STAMP_PX } from './paint-line.ts';
 import { holdOf } from '../causes/line.ts';
 import type { Checkpoint, LagCurve } from '../../model/journal.ts';
-import { isCheckpointRefuted, isResolvedTsRefuted } from '../../model/refuted.ts';
+import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';
 
 const WAVE_PX = 46;
 /** More Lines than this would hide the stage, and mostly end at the same thing. */
@@ -310,7 +310,7 @@ function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint
       bottom,
       bottomY,
       words.checkpoint,
-      isCheckpointRefuted(frame.outcome, deliveryOf(frame, changefeed)) ? '' : words.checkpointMeans,
+      isCompleteToCheckpoint(frame.outcome, deliveryOf(frame, changefeed)) ? words.checkpointMeans : '',
       colours.deep,
     ],
   ] as const) {

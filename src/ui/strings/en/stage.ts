@@ -93,6 +93,8 @@ export const stage = {
     behindMeans: ': it has every write up to the checkpoint',
     wrongKeys: (keys: number) =>
       `, and ${keys} ${keys === 1 ? 'key is' : 'keys are'} wrong below the checkpoint`,
+    overtakenKeys: (keys: number) =>
+      `, ${keys} ${keys === 1 ? 'key' : 'keys'} even further: a scan skipped older versions`,
     /** What holds the checkpoint now need not have caused the lag so far. */
     waitsFor: (cause: string) => `; ${cause}`,
     starting: 'starting',

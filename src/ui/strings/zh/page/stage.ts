@@ -91,6 +91,7 @@ export const stage: Said<typeof english> = {
       `：含 RawKV 的时间戳缓存 ${tenths(cachedUs)} 和安全间隔 ${tenths(safeUs)}`,
     behindMeans: '：checkpoint 前的写入均已同步',
     wrongKeys: (keys) => `，checkpoint 之前有 ${keys} 个 key 不正确`,
+    overtakenKeys: (keys) => `，${keys} 个 key 落后更多：扫描跳过了旧版本`,
     waitsFor: (cause) => `；${cause}`,
     starting: '正在启动',
     startingMeans: '：changefeed 还没有 checkpoint',

@@ -71,6 +71,8 @@ export const outcomeZh: WordsFor<OutcomeSentences> = {
   'outcome.has-failed': (id, sinceMs, why) => `changefeed ${id} 在 ${span(sinceMs)} 失败：${why}。`,
   'outcome.more-stuck': (count) => `另有 ${count} 个 changefeed 也未正常同步。`,
   'outcome.wrong': (name, keys) => `${name}本应已同步的 key 中，有 ${grouped(keys)} 个数据不正确。`,
+  'outcome.overtaken': (name, keys) =>
+    `${name}有 ${grouped(keys)} 个 key 落后于 checkpoint：扫描跳过了旧版本。`,
   'outcome.views-follow': (count, oldestMs) => `${count} 个视图最多落后 ${span(oldestMs)}。`,
   'outcome.views-old': (count, oldestMs, changefeedsFollow) =>
     `${changefeedsFollow ? 'changefeed 同步正常，但 ' : ''}${count} 个视图已落后 ${span(oldestMs)}。`,
