@@ -83,7 +83,8 @@ for (const screen of SCREENS.slice(1)) {
       const label = async () => (await paintedTexts(page)).find(({ words }) => words === 'capture B is down');
       await expect.poll(label).toBeDefined();
       const { left = 0, top = 0 } = (await label()) ?? {};
-      await page.mouse.click(left + 20, top + 4);
+      const scale = await page.evaluate(() => devicePixelRatio);
+      await page.locator('.stage').click({ position: { x: left / scale + 20, y: top / scale + 4 } });
       await expect(answer(page)).toHaveText(LAG);
       await expect(rows(page)).toContainText(['Usual lag', 'Capture B is down']);
       expect((await axeOn(page).analyze()).violations).toEqual([]);
@@ -96,14 +97,16 @@ for (const screen of SCREENS.slice(1)) {
 }
 
 test('a command’s line has its name on hover, on focus and on a tap', async ({ page }) => {
-  await killThenSplit(page);
+  await openAt(page, 'a-store-dies', '4.5s');
+  await act(page, 'splitRegion region=4');
+  await seek(page, '5s');
   const [chart, name] = [page.locator('.stage [data-seeker]'), page.locator('.chart-command')];
   const { x, y, width } = (await chart.boundingBox()) ?? { x: 0, y: 0, width: 0 };
   await expect(name).toHaveText('');
   let line = x;
   for (; line < x + width && !(await name.innerText()).includes('kill'); line += 4)
     await page.mouse.move(line, y + 40);
-  await expect(name).toHaveText('kill capture B');
+  await expect(name).toHaveText('kill store 3');
   await page.mouse.move(0, 0);
   await expect(name).toHaveText('');
   await page.getByRole('slider', { name: 'Timeline' }).focus();
@@ -111,20 +114,21 @@ test('a command’s line has its name on hover, on focus and on a tap', async ({
   const finger = { pointerType: 'touch', pointerId: 1, clientX: line, clientY: y + 40 };
   await chart.dispatchEvent('pointerdown', finger);
   await chart.dispatchEvent('pointerup', finger);
-  await expect(name).toHaveText('kill capture B');
-  expect((await frameOf(page)).at).toBe(7_000_000);
+  await expect(name).toHaveText('kill store 3');
+  expect((await frameOf(page)).at).toBe(5_000_000);
 });
 
 test('Worst lag and the palette explain a lag that is over, until an action takes it back', async ({
   page,
 }) => {
-  await killThenSplit(page);
+  const why = /is 2\.\d s behind: for about 1\.\d s, store 3 is down\.$/;
+  await openAt(page, 'a-store-dies', '6s');
   await page.getByRole('button', { name: 'Worst lag' }).click();
-  await expect(answer(page)).toHaveText(LAG);
-  await page.locator('.waterfall').getByRole('button', { name: 'Close' }).click();
+  await expect(answer(page)).toHaveText(why);
+  await page.locator('.waterfall header').getByRole('button').click();
+  await expect(answer(page)).toHaveCount(0);
   await typeIntoPalette(page, 'Explain the worst lag');
-  await page.keyboard.press('Enter');
-  await expect(answer(page)).toHaveText(LAG);
+  await expect(answer(page)).toHaveText(why);
   await seek(page, '1s');
   await act(page, 'kill process=store-1');
   await expect(answer(page)).toContainText('The run has not had this lag');

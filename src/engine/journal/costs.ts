@@ -92,6 +92,14 @@ function mainOf(causes: readonly CostCause[]): CostCause[] {
     (a, b) => Number(b.isFailure) - Number(a.isFailure) || b.us - a.us,
   );
   if (first === undefined) return [];
-  const second = rest.find(({ isFailure, us }) => us > (isFailure ? SECOND_SHARE : 1) * first.us);
+  const second = rest.find(
+    (each) => each.us > (each.isFailure ? SECOND_SHARE : 1) * first.us && !isAmong(each, first),
+  );
   return second === undefined ? [first] : [first, second];
+}
+
+/** “Store 2 is down” adds nothing to “store 2 and store 3 are down”. */
+function isAmong({ says }: CostCause, { says: other }: CostCause): boolean {
+  const isList = (says[0] === 'cause.down' || says[0] === 'cause.paused') && other[0] === says[0];
+  return isList && says[1].split(', ').every((process) => other[1].split(', ').includes(process));
 }

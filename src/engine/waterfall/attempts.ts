@@ -1,4 +1,3 @@
-import { linkOf } from '../../model/cause.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TxnPhase } from '../../model/txn.ts';
@@ -90,8 +89,7 @@ function longestObstacle(stretches: Attempt['stretches']): Obstacle | null {
   const met = stretches.flatMap(({ found, from, to }) =>
     found === null ? [] : { says: found.says, chain: found.chain, us: to - from },
   );
-  // A store can stay in the way after the election, but the Region has a leader by then.
-  const alike = groupsOf(met, (each) => `${each.says.join()} ${linkOf(each, 'via.leader')?.[1]}`);
+  const alike = groupsOf(met, ({ says }) => says.join());
   const totals = alike.map((group) => ({ ...group[0], us: group.reduce((sum, { us }) => sum + us, 0) }));
   return totals.sort((a, b) => b.us - a.us)[0] ?? null;
 }

@@ -4,22 +4,19 @@ import type { Frame } from '../../model/frame.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { isOfReader } from '../../model/outcome.ts';
 import { tellOnStage } from '../base/cause-words.ts';
-import { say } from '../strings/index.ts';
 import { isWorse } from './effect.ts';
 import type { Decided } from './effect.ts';
-import { markNames } from './markup.ts';
 
 const CAUSES_MAX = 2;
 
-/** What caused the waits and the lag that an experiment has found; '' if that is not known, or it has found none. */
-export function causeWords({ effects, costs }: Decided, frame: Frame): string {
+/** What caused the waits and the lag that an experiment has found, as far as that is known. */
+export function causesOf({ effects, costs }: Decided, frame: Frame): string[] {
   const greatest = effects
     .filter(isWorse)
     .flatMap((effect) => greatestFirst(costs).find((cost) => isBehind(cost, effect)) ?? []);
   // Each figure's main cause comes before anybody's second.
   const ranked = [0, 1].flatMap((place) => greatest.flatMap(({ causes }) => causes[place] ?? []));
-  const causes = [...new Set(ranked.map(({ says }) => tellOnStage(says, frame)))].slice(0, CAUSES_MAX);
-  return causes.length === 0 ? '' : markNames(say.story.effects.because(causes));
+  return [...new Set(ranked.map(({ says }) => tellOnStage(says, frame)))].slice(0, CAUSES_MAX);
 }
 
 function isBehind({ of, id, peak }: Cost, effect: Effect): boolean {

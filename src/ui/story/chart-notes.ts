@@ -53,7 +53,7 @@ export function fitLabels(pen: Pen, plot: Plot, axis: TimeAxis, notes: readonly 
     if (layer.is !== 'label') return layer;
     const align = layer.align === 'right' ? 'left' : 'right';
     const mirrored: typeof layer = { ...layer, align, offset: { ...layer.offset, x: -layer.offset.x } };
-    const fitting = [layer, mirrored].find((label) => {
+    const fitting = (layer.align === 'center' ? [layer] : [layer, mirrored]).find((label) => {
       const box = labelBox(pen, label, plot, axis);
       return [box.x, box.x + box.w].every(isInside) && !taken.some((note) => overlaps(grown(note, 2), box));
     });

@@ -101,7 +101,9 @@ function labelsOf(costs: readonly Cost[], { frame, layout, changefeed }: PaintCo
     .map((label) => {
       const { of, id } = label.cost;
       const isOther = of === 'changefeed' && layout.chart === 'latency' && id !== changefeed;
-      return isOther ? { ...label, words: say.story.chart.of(id, label.words) } : label;
+      return isOther && !label.words.startsWith(id)
+        ? { ...label, words: say.story.chart.of(id, label.words) }
+        : label;
     });
 }
 
@@ -118,9 +120,13 @@ function costsIn({ layout, frame, state, now }: PaintContext, plot: Plot, place:
   if (plot.box === layout.latency) {
     // Cached timestamps, or a lack of writes, can hide a wait for a while. The label begins with the shade.
     const silences = silencesOf(frame.outcome.service.gaps, now);
-    return of('writes').flatMap((cost) => {
-      const silence = silences.find((each) => isDuring(each, cost));
-      return silence === undefined ? [] : { ...cost, from: Math.max(cost.from, silence.from) };
+    return silences.flatMap((silence) => {
+      const own = of('writes').filter((cost) => isDuring(silence, cost));
+      const failures = own.filter(({ causes }) => causes[0]?.isFailure === true);
+      return (failures.length > 0 ? failures : own).map((cost) => ({
+        ...cost,
+        from: Math.max(cost.from, silence.from),
+      }));
     });
   }
   if (layout.chart !== 'rpo') return layout.chart === 'cross-zone-traffic' ? [] : of('changefeed');
