@@ -230,6 +230,22 @@ describe('run', () => {
   });
 });
 
+describe('the way to an explanation', () => {
+  test('a failing run prints the link that explains it, and that link fails the same way', async () => {
+    const failed = await cli(['run', 'forgotten-lease', '--off', 'R-NO-EARLY-VOTE']);
+    const link = /^why it broke: (\S+break=why\S*)$/m.exec(failed.err)?.[1] ?? '';
+    const again = await cli(['open', link]);
+    expect([failed.code, again.code, again.out]).toEqual([1, 1, failed.out]);
+    expect((await cli(['run', 'forgotten-lease'])).err).toBe('');
+  });
+
+  test('open runs what a link with a broken rule shows', async () => {
+    const { code, out, err } = await cli(['open', '#/forgotten-lease?break=R-NO-EARLY-VOTE']);
+    expect([code, out]).toEqual([1, expect.stringContaining('read-your-writes')]);
+    expect(err).toContain('note: the link shows this run without R-NO-EARLY-VOTE');
+  });
+});
+
 describe('show and url', () => {
   test('what show prints is a scenario again', async () => {
     for (const flags of [[], ['--full']]) {

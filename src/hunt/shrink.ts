@@ -22,6 +22,8 @@ interface Candidate {
   readonly kept: readonly number[];
 }
 
+type Answer = Pick<Played, 'scenario' | 'finding' | 'control' | 'print' | 'events' | 'refused'>;
+
 /** Indexes of commands, in groups that are dropped together. */
 type Groups = readonly (readonly number[])[];
 
@@ -30,7 +32,7 @@ type Steps<T> = Generator<readonly HuntJob[], T, void>;
 
 /**
  * Makes a failing run smaller for as long as the same check fails and the control stays clean. It runs nothing itself, so that the
- * hunt can drive it with workers, and a sweep on its own thread.
+ * hunt can drive it with workers, a sweep on its own thread, and a fork from keyframes.
  */
 export class Shrinker {
   best: Shrunk;
@@ -51,24 +53,29 @@ export class Shrinker {
   }
 
   *steps(): Steps<void> {
-    yield* this.first([this.keeping(() => false)]);
-    yield* this.dropInChunks(incidentsOf);
-    yield* this.dropInChunks(unitsOf);
-    yield* this.dropSingly();
+    yield* this.dropCommands();
     const before = this.best.scenario;
     yield* this.lighten();
     yield* this.roundTimes();
     if (this.best.scenario !== before) yield* this.dropSingly();
   }
 
-  hear({ scenario, finding, control, print, events, refused }: Played, index: number): boolean {
+  /** The first of `steps`. It changes nothing but the list of commands. */
+  *dropCommands(): Steps<void> {
+    yield* this.first([this.keeping(() => false)]);
+    yield* this.dropInChunks(incidentsOf);
+    yield* this.dropInChunks(unitsOf);
+    yield* this.dropSingly();
+  }
+
+  hear({ scenario, finding, control, print, events, refused }: Answer, index: number): boolean {
     const { best } = this;
     const candidate = must(this.offered[index], 'the candidate of an answer');
     this.tried.add(JSON.stringify(candidate.scenario));
     const spent = { tries: best.tries + 1, events: best.events + events };
     if (finding === null || !isSameFailure(finding, best.finding) || control !== null) {
       this.best = { ...best, ...spent };
-      return !this.exhausted;
+      return !this.isExhausted;
     }
     // The answer lacks the commands that were not possible, and those that came after the failure.
     const kept = candidate.kept.filter((_, i) => !refused.includes(i)).slice(0, scenario.commands.length);
@@ -77,7 +84,7 @@ export class Shrinker {
     return false;
   }
 
-  private get exhausted(): boolean {
+  get isExhausted(): boolean {
     const { tries, events } = this.best;
     return tries >= TRIES_MAX || events >= (tries < TRIES_MIN ? 3 : 1) * EVENTS_MAX;
   }
@@ -88,7 +95,7 @@ export class Shrinker {
     const valid = candidates.filter(
       ({ scenario }) => !this.tried.has(JSON.stringify(scenario)) && validate(scenario) === null,
     );
-    for (let from = 0; from < valid.length && !this.exhausted; from += AT_ONCE) {
+    for (let from = 0; from < valid.length && !this.isExhausted; from += AT_ONCE) {
       this.offered = valid.slice(from, from + AT_ONCE);
       this.taken = -1;
       yield this.offered.map(({ scenario }) => ({ ...this.judged, scenario, nemesis: false }));

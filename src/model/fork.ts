@@ -140,13 +140,34 @@ export interface Fork {
   /** In the order of the run. At most one is the rule's step, and none if no step was confirmed. */
   readonly cards: readonly Card[];
   readonly arrows: readonly Arrow[];
+  /**
+   * The commands that the harm needs and no card shows, by their places in the document. Unless `isProved`, the search has reached its
+   * bound, and they are only those that it has not ruled out.
+   */
+  readonly needs: { readonly commands: readonly number[]; readonly isProved: boolean };
   /** The violation that the cards lead to. The harm of the headline is the same, or a later one. */
   readonly origin: Harm;
   /** What happens with the rule from its step on. */
   readonly instead: readonly Card[];
-  /** How the run ends with the rule from its step on, or without a step from its start. `spared`: other checks still fail. */
-  readonly ending: 'clean' | 'spared' | 'harmed';
+  /** How the run ends with the rule from its step on, or without a step from its start. `spared`: other checks still fail. `later`: the same one does, but later. */
+  readonly ending: 'clean' | 'spared' | 'later' | 'harmed';
 }
+
+/** What runs with each missing rule have shown. */
+export interface RuleVerdict {
+  /** The run's first violation; null if it has none, or if the rule was given. */
+  readonly first: Harm | null;
+  /** The rule that prevents it; null if none of `tried` does. */
+  readonly rule: string | null;
+  /** The first violation of each check that fails with that rule, too. */
+  readonly remaining: readonly Harm[];
+  readonly tried: readonly string[];
+  /** How many rules that are off lie beyond the search's bound. */
+  readonly untried: number;
+}
+
+/** In a run that differs a little, the same harm may come this much later. */
+export const GRACE_US = 1_000_000;
 
 /** A message that takes longer than this is part of the explanation. */
 const SLOW_US = 100_000;

@@ -70,6 +70,16 @@ export class Controls {
     return (await buttons.allTextContents()).map((words, i) => ({ words, element: buttons.nth(i) }));
   }
 
+  async askWhy(): Promise<void> {
+    const button = this.page.locator('[data-break-offer]:not([data-secondary])');
+    await this.raftide.sentence();
+    await this.settle();
+    await button.waitFor({ timeout: this.timeoutMs }).catch(() => {
+      throw new DemoError('why: the run has broken no guarantee, and its story is about no rule');
+    });
+    await this.click('why', button);
+  }
+
   /** The page has taken a press once its run plays. */
   async pressSwitch(step: string, button: Locator): Promise<void> {
     const startsAgain = (await button.getAttribute('data-lesson-again')) !== null;

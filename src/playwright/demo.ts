@@ -217,6 +217,14 @@ export class Demo {
     return this.readSentence();
   }
 
+  /** Presses Why did it break?, or in a story about a rule Now break it. Returns the headline once the cards are there. */
+  async why(): Promise<string> {
+    await this.raftide.pause();
+    await this.caption(null);
+    await this.controls.askWhy();
+    return this.sentence();
+  }
+
   /** Presses the switch of a Your turn that has these words, or Start again, and pauses there. `play` and `waitFor` then stay in the lesson. */
   async press(words: string | RegExp): Promise<string> {
     if (typeof words !== 'string' && !(words instanceof RegExp))

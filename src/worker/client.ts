@@ -117,6 +117,7 @@ class Client implements EngineClient {
   followWrite: Calls['followWrite'] = (...args) => this.call(async () => this.remote.followWrite(...args));
   compare: Calls['compare'] = (...args) => this.call(async () => this.remote.compare(...args));
   findFork: Calls['findFork'] = (...args) => this.call(async () => this.remote.findFork(...args));
+  findRule: Calls['findRule'] = (...args) => this.call(async () => this.remote.findRule(...args));
   heat: Calls['heat'] = (...args) => this.call(async () => this.remote.heat(...args));
   spaceTime: Calls['spaceTime'] = (...args) => this.call(async () => this.remote.spaceTime(...args));
   prospects: Calls['prospects'] = (...args) => this.call(async () => this.remote.prospects(...args));

@@ -34,7 +34,7 @@ import { Latest } from './latest.ts';
 import type { Changed, EngineCalls, Loaded, Met, Moved, Refused, TraceFormat } from './protocol.ts';
 import { LIVES_FILTER, TxnLives } from '../model/txn-lives.ts';
 import type { Failure, Work } from '../engine/fork/index.ts';
-import type { Fork } from '../model/fork.ts';
+import type { Fork, RuleVerdict } from '../model/fork.ts';
 import type { WriteReplay } from '../engine/waterfall/replay.ts';
 import type { Waterfall, WriteId } from '../model/waterfall.ts';
 
@@ -52,6 +52,12 @@ export interface Carrier<F, M> {
   marks(marks: readonly MarkRow[]): M;
 }
 
+/** `state` is the share that is done, and then the result. */
+interface Search<Found> {
+  readonly work: Work<Found>;
+  state: Found | number;
+}
+
 /** The work that continues from call to call. Each piece holds copies of a run. */
 function noWork() {
   return {
@@ -61,7 +67,8 @@ function noWork() {
     captionFinders: new Latest<ReturnType<EngineCore['findCaptions']>>(),
     followers: new Latest<ReturnType<EngineCore['followWrite']>>(),
     writeReplays: new Latest<WriteReplay>(),
-    forks: new Latest<{ readonly search: Work<Fork>; state: Fork | number }>(),
+    forks: new Latest<Search<Fork>>(),
+    ruleSearches: new Latest<Search<RuleVerdict>>(),
     comparisons: new Latest<Result<Comparison>>(),
   };
 }
@@ -197,13 +204,23 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
 
   async findFork(failure: Failure, budgetMs: number): Promise<Fork | number> {
     const { findFork } = await import('../engine/fork/index.ts');
-    const work = this.work.forks.get(null, failure, () => ({ search: findFork(failure), state: 0 }));
-    within(budgetMs, () => {
-      if (typeof work.state !== 'number') return true;
-      work.state = work.search.next().value;
-      return false;
+    return goOn(
+      this.work.forks.get(null, failure, () => ({ work: findFork(failure), state: 0 })),
+      budgetMs,
+    );
+  }
+
+  async findRule(
+    scenario: ScenarioDoc,
+    given: string | null,
+    budgetMs: number,
+  ): Promise<RuleVerdict | number> {
+    const { findRule, judgeRule } = await import('../engine/fork/index.ts');
+    const begin = () => ({
+      work: given === null ? findRule(scenario) : judgeRule(scenario, given),
+      state: 0,
     });
-    return work.state;
+    return goOn(this.work.ruleSearches.get(null, [scenario, given], begin), budgetMs);
   }
 
   async followWrite(
@@ -368,6 +385,15 @@ function advanceWithin(budgetMs: number, engine: EngineCore, until: SimTime): vo
   }
   // Items that are due at exactly this time belong to the frame.
   if (engine.at === until) engine.advance(until);
+}
+
+function goOn<Found>(search: Search<Found>, budgetMs: number): Found | number {
+  within(budgetMs, () => {
+    if (typeof search.state !== 'number') return true;
+    search.state = search.work.next().value;
+    return false;
+  });
+  return search.state;
 }
 
 /** Repeats `step` until it returns true, or the budget is spent; says which. */

@@ -35,7 +35,7 @@ import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
 import type { TxnLife } from '../model/txn-life.ts';
 import type { Failure } from '../engine/fork/index.ts';
-import type { Fork } from '../model/fork.ts';
+import type { Fork, RuleVerdict } from '../model/fork.ts';
 import type { LagId, LagWaterfall, Waterfall, WriteId } from '../model/waterfall.ts';
 
 export type { TraceFilter, TraceWindow, WrittenFile };
@@ -143,6 +143,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   compare(a: ComparedRun, b: ComparedRun, budgetMs: number): Promise<Result<readonly Effect[]> | 'pending'>;
   /** Why a run fails without a rule, whatever is loaded. It works for about `budgetMs`: ask again while the answer is the share that is done. */
   findFork(failure: Failure, budgetMs: number): Promise<Fork | number>;
+  /** Which missing rule breaks a run; or with a rule `given`, what breaks in spite of it. Likewise. */
+  findRule(scenario: ScenarioDoc, given: string | null, budgetMs: number): Promise<RuleVerdict | number>;
   /** Key space × time between two moments, in at most so many cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow>;
   /**
@@ -226,6 +228,7 @@ export type SpareEngine = Pick<
   | 'trace'
   | 'compare'
   | 'findFork'
+  | 'findRule'
 > & {
   close(): void;
 };

@@ -35,6 +35,7 @@ export class Spares {
       report: async () => lent().report(),
       trace: async (...args) => lent().trace(...args),
       findFork: async (...args) => lent().findFork(...args),
+      findRule: async (...args) => lent().findRule(...args),
       compare: async (...args) => lent().compare(...args),
     };
   };

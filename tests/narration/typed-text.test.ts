@@ -38,7 +38,7 @@ const STALE: ScenarioDoc = {
   }),
 };
 const both = await bothOf(RULE, STALE);
-const fork = await forkOf(RULE, both);
+const fork = await forkOf(both);
 
 test.each(['**a**', '[[store:1|a]]', ']]', 'a]', '[', '|', '*', '$&', 'a\u2060b', '\ufdd0]'])(
   '%s stays text inside, beside and between marks',
@@ -68,8 +68,8 @@ describe.each(['en', 'zh'] as const)('in %s, a key, value or name is quoted as i
 
   test('by a broken rule’s headline', () => {
     for (const [text, headline] of [
-      [VALUE, say.damage(both.damage.says)],
-      [KEY, say.damage(['causality.earlier', KEY, TS_ZERO, 1, TS_ZERO])],
+      [VALUE, say.damage(both.damage.says, '')],
+      [KEY, say.damage(['causality.earlier', KEY, TS_ZERO, 1, TS_ZERO], '')],
     ] as const) {
       expect(plainOf(headline)).toContain(text);
       expect(stressed(headline)).toHaveLength(1);
@@ -77,7 +77,7 @@ describe.each(['en', 'zh'] as const)('in %s, a key, value or name is quoted as i
   });
 
   test('by its cards', () => {
-    const { cards, origin } = tellFork(fork, RULE, both);
+    const { cards, origin } = tellFork(fork, both);
     expect(cards.map(({ text }) => text).join()).toContain(KEY);
     for (const text of [KEY, VALUE]) expect(origin).toContain(text);
   });

@@ -79,8 +79,10 @@ describe('"Now break it"', () => {
       if (rule.given === undefined) expect(halves?.alsoBroken ?? null).toBeNull();
       expectTrue(found);
       for (const words of [english, chinese])
-        expect(piecesOf(words(found.damage.says)).filter(({ marked }) => marked)).toHaveLength(1);
-      expect(english(found.damage.says)).not.toContain('a guarantee is broken');
+        expect(
+          piecesOf(words(found.damage.says, found.guarantee)).filter(({ marked }) => marked),
+        ).toHaveLength(1);
+      expect(english(found.damage.says, found.guarantee)).not.toContain('no longer holds');
     },
     60_000,
   );

@@ -2,7 +2,10 @@ import { must } from '../../src/base/assert.ts';
 import type { Fork } from '../../src/model/fork.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
+import { moment, tellFork } from '../../src/ui/breaking/fork/tell-fork.ts';
+import { headlineOf } from '../../src/ui/breaking/headline.ts';
 import { runBoth, type Both } from '../../src/ui/breaking/run-both.ts';
+import { plainOf } from '../../src/ui/narration/markup.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
 import { EngineHost } from '../../src/worker/host.ts';
 
@@ -11,19 +14,32 @@ export const startEngine = () =>
     close: () => undefined,
   });
 
-/** What breaks without a rule, by default in its story. */
-export async function bothOf(id: string, scenario?: ScenarioDoc): Promise<Both> {
-  const rule = must(ruleById(id), 'the rule');
-  const both = await runBoth(startEngine, rule, scenario ?? must(libraryDoc(rule.story), 'the story'));
+/** What breaks without a rule, by default in its story. For null, the rule is to be found. */
+export async function bothOf(id: string | null, scenario?: ScenarioDoc): Promise<Both> {
+  const rule = id === null ? null : must(ruleById(id), 'the rule');
+  const both = await runBoth(startEngine, rule, scenario ?? must(libraryDoc(rule?.story ?? ''), 'the story'));
   if (!both.ok) throw new Error(both.error);
   return must(both.value, 'the damage');
 }
 
 /** In the smallest portions, as no result may depend on them. */
-export async function forkOf(rule: string, { scenario, damage: harm, violations }: Both): Promise<Fork> {
+export async function forkOf({ scenario, rule, damage: harm, violations }: Both): Promise<Fork> {
   const engine = startEngine();
   for (;;) {
-    const answer = await engine.findFork({ scenario, rule, harm, violations }, 0);
+    const answer = await engine.findFork({ scenario, rule: rule?.id ?? null, harm, violations }, 0);
     if (typeof answer !== 'number') return answer;
   }
+}
+
+/** What the screen says, line by line. A star marks the rule's step. */
+export function explanationOf(both: Both, fork: Fork): string[] {
+  const { cards, needs, origin } = tellFork(fork, both);
+  return [
+    plainOf(headlineOf(both, fork)),
+    ...cards.map(({ at, text, lapse, isStep }) =>
+      [moment(at), text, isStep ? `* ${lapse}` : ''].filter(Boolean).join(' '),
+    ),
+    ...[...needs.named, ...needs.folded].map((command) => `needs: ${command}`),
+    `harm: ${origin}`,
+  ];
 }

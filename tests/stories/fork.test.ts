@@ -17,6 +17,7 @@ import { speak } from '../../src/ui/strings/index.ts';
 import { forkZh } from '../../src/ui/strings/zh/fork/index.ts';
 import { partOf } from '../matrix.ts';
 import { bothOf, forkOf } from './broken.ts';
+import { RECORDED } from './cards.ts';
 
 /** It sizes a cache when a store is built, and is not consulted again. */
 const WITHOUT_STEP = ['R-BATCH-LIST'];
@@ -55,12 +56,14 @@ test.each(partOf(BREAKABLE_RULES, 12).map(({ id }) => id))(
   '%s: each card is in its run, in the order shown, and in plain words',
   async (rule) => {
     const both = await bothOf(rule);
-    const fork = await forkOf(rule, both);
+    const fork = await forkOf(both);
     const { cards, origin, arrows } = fork;
     expect(cards.length).toBeGreaterThanOrEqual(2);
     expect(cards.length).toBeLessThanOrEqual(6);
     expect(cards.filter(({ isStep }) => isStep)).toHaveLength(WITHOUT_STEP.includes(rule) ? 0 : 1);
-    expect(fork.ending).not.toBe('harmed');
+    expect(['clean', 'spared']).toContain(fork.ending);
+    expect(fork.needs.isProved).toBe(true);
+    expect(RECORDED.map(({ kind }) => kind)).toContain(origin.says[0]);
     expectInOrder(cards, traceOf(both.scenario, origin.at));
     for (const { from, to, messages } of arrows) {
       expect([messages[0]?.from, messages.at(-1)?.to]).toEqual([cards[from]?.process, cards[to]?.process]);
@@ -69,7 +72,7 @@ test.each(partOf(BREAKABLE_RULES, 12).map(({ id }) => id))(
     }
     for (const language of ['zh', 'en'] as const) {
       await speak(language);
-      const told = tellFork(fork, rule, both);
+      const told = tellFork(fork, both);
       const text = [
         ...[...told.cards, ...told.instead].map((card) => card.text + card.lapse),
         told.origin,
@@ -79,6 +82,7 @@ test.each(partOf(BREAKABLE_RULES, 12).map(({ id }) => id))(
       for (const value of misorderedIn(fork) ?? []) expect(text).toContain(value);
     }
   },
+  120_000,
 );
 
 // A flag of the store, of its CDC endpoint and of the Raft core, a setting of the core, and a rule that is off by default.
@@ -87,7 +91,7 @@ test.each(['R-FLUSH-LEADER', 'R-KEEP-OBSERVING', 'R-VOTE-LOG-CHECK', 'R-PREVOTE'
   async (rule) => {
     const both = await bothOf(rule);
     const { scenario } = both;
-    const { cards, origin, instead, ending } = await forkOf(rule, both);
+    const { cards, origin, instead, ending } = await forkOf(both);
     const { at } = must(
       cards.find(({ isStep }) => isStep),
       'the step',
@@ -103,7 +107,7 @@ test.each(['R-FLUSH-LEADER', 'R-KEEP-OBSERVING', 'R-VOTE-LOG-CHECK', 'R-PREVOTE'
 
 test('a stale leader is told from the cut to the checkpoint, with the two timestamps marked', async () => {
   const both = await bothOf('R-CHECK-LEADER');
-  const fork = await forkOf('R-CHECK-LEADER', both);
+  const fork = await forkOf(both);
   expect(fork.cards.map(({ process, events }) => `${process} ${events[0]?.kind ?? 'step'}`)).toEqual([
     'store-1 fault.began',
     'store-3 raft.role-changed',
@@ -113,13 +117,13 @@ test('a stale leader is told from the cut to the checkpoint, with the two timest
     'capture-a changefeed.checkpoint',
   ]);
   expect(misorderedIn(fork)?.join()).toMatch(/^3\s298 ms · 202,3\s498 ms · 1$/);
-  expect(tellFork(fork, 'R-CHECK-LEADER', both).later).toContain('48 keys differ');
+  expect(tellFork(fork, both).later).toContain('48 keys differ');
 });
 
 test('a visitor’s own run has a step, also for a rule without a story', async () => {
   const rule = 'R-REDO-ALL-SPANS';
   const own = variantOf('dr-redo', ['at=1.5s kill process=capture-a'], ['untilUs=6s']);
-  const { cards, ending } = await forkOf(rule, await bothOf(rule, own));
+  const { cards, ending } = await forkOf(await bothOf(rule, own));
   expect(ending).toBe('clean');
   expect(cards.map(({ isStep, events }) => (isStep ? 'step' : events[0]?.kind))).toEqual(
     expect.arrayContaining(['process.crashed', 'txn.commit-proposed', 'step']),

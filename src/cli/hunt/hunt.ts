@@ -6,6 +6,7 @@ import type { RunCondition } from '../../model/condition.ts';
 import { conditionOf } from '../../model/condition.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
+import { WHY } from '../../scenario/link/viewpoint.ts';
 import { baseOf } from '../../headless/link-base.ts';
 import { type Args, type FlagSpec, flagWords, withoutFlag } from '../args.ts';
 import type { Command } from '../command.ts';
@@ -205,7 +206,9 @@ async function withScenario(plan: HuntPlan, word: string, args: Args, io: Io): P
     return fail(`--goal: ${scenario.id} has no changefeed, and so no ${plan.goal.of} lag`);
   const { opens, brokenRule } = viewpoint;
   const off =
-    opens === 'hunt' && brokenRule !== undefined ? [...new Set([brokenRule, ...plan.off])] : plan.off;
+    opens === 'hunt' && brokenRule !== undefined && brokenRule !== WHY
+      ? [...new Set([brokenRule, ...plan.off])]
+      : plan.off;
   return ok({ ...plan, scenario, off });
 }
 

@@ -1,7 +1,7 @@
 import type { CardKind, Harm } from '../../model/fork.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Concerns } from './concerns.ts';
-import { isTurningPoint, OF_STEP, relevanceTo } from './relevance.ts';
+import { elsewhereThan, isTurningPoint, OF_STEP, relevanceTo } from './relevance.ts';
 import type { Found } from './search.ts';
 import { ofKind, type Shown } from './lookups.ts';
 import { witnessesOf } from './witnesses.ts';
@@ -17,14 +17,20 @@ export interface Chosen {
   readonly instead: readonly Shown[];
 }
 
-/** The events that explain a violation: first those that it speaks of, then those that concern the rule, then a fault. */
-export function choose({ broken, step, saved }: Found, origin: Harm, concerns: Concerns): Chosen {
+/** The events that explain a violation: first those that it speaks of, then those that concern the rule, then the faults that it needs. */
+export function choose(
+  { broken, step, saved }: Found,
+  origin: Harm,
+  concerns: Concerns,
+  areFaultsNeeded: boolean,
+): Chosen {
   const end = broken.records.findIndex(
     ({ at, event }) => at === origin.at && event.kind === 'check.violated' && event.check === origin.check,
   );
   const past = broken.records.slice(0, end);
   const evidence = witnessesOf(origin.says).flatMap((witness) => witness(past));
   const relevance = relevanceTo(evidence, step?.by ?? '');
+  const isElsewhere = elsewhereThan(evidence, past);
   const isOfStep = ({ item }: TraceRecord) => item === step?.item;
   const isAfter = (record: TraceRecord) => record.n >= (step?.n ?? Infinity) && !isOfStep(record);
   const before = past.filter((record) => !isAfter(record)).reverse();
@@ -41,14 +47,21 @@ export function choose({ broken, step, saved }: Found, origin: Harm, concerns: C
     return records
       .filter((record): record is Shown => (kinds as readonly string[]).includes(record.event.kind))
       .filter((record) => !chosen.has(record) && isTurningPoint(record))
+      .filter((record) => isOfStep(record) || !isElsewhere(record))
       .reduce<Shown | undefined>((a, b) => (a === undefined || score(b) > score(a) ? b : a), undefined);
   };
 
   evidence.forEach(add);
   for (const kind of concerns.before ?? []) add(best(before, [kind]));
   for (const kind of concerns.after ?? []) add(best(step === null ? before : after, [kind]));
-  if (![...chosen].some(({ event }) => FAULTS.includes(event.kind)))
-    add(best(before, FAULTS) ?? best(after, FAULTS));
+  // Faults of one moment share a card.
+  const isNew = (record: TraceRecord) =>
+    ![...chosen].some(({ at, event }) => at === record.at && event.kind === record.event.kind);
+  const commanded = new Set(
+    past.flatMap(({ item, event }) => (event.kind === 'command.applied' ? item : [])),
+  );
+  const needed = past.filter(({ item }) => areFaultsNeeded && commanded.has(item)).reverse();
+  for (let i = 0; i < CARDS_MAX; i++) add(best(needed.filter(isNew), FAULTS));
 
   const rest = saved.records.filter(({ n }) => n >= (step?.n ?? Infinity));
   const own = rest.filter(({ by }) => by === step?.by);

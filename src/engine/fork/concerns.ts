@@ -96,7 +96,7 @@ export const CONCERNS: Readonly<Record<string, Concerns>> = {
   'R-STORE-ID': { before: ['process.started'], instead: 'cdc.subscribed' },
   'R-BDR-SOURCE': { before: ['process.crashed', 'process.started'] },
   'R-GC-SAFEPOINT': {
-    before: ['changefeed.state-changed', 'gc.collected', 'changefeed.state-changed'],
+    before: ['changefeed.state-changed'],
     instead: 'changefeed.state-changed',
   },
   'R-COMMIT-OWN-TERM': { before: ['raft.role-changed'], after: ['process.crashed', 'raft.role-changed'] },

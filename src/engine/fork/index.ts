@@ -2,24 +2,37 @@ import type { Fork, Harm } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { cardsOf } from './cards.ts';
 import { choose } from './choose.ts';
+import { commandsOffCards, withoutNeedless } from './commands.ts';
 import { CONCERNS } from './concerns.ts';
+import { findNeeds } from './needs.ts';
 import { checksOf, originOf } from './origin.ts';
-import { findStep, type Work } from './search.ts';
+import { findStep, recordHarm, within, type Work } from './search.ts';
 
+export { findRule, judgeRule } from './rule.ts';
 export type { Work } from './search.ts';
 
 export interface Failure {
   /** A run without the rule. */
   readonly scenario: ScenarioDoc;
-  readonly rule: string;
+  /** Null if no rule prevents the harm. */
+  readonly rule: string | null;
   readonly harm: Harm;
   /** All of the run, up to the harm. */
   readonly violations: readonly Harm[];
 }
 
-/** Finds by experiment why a run fails without a rule. */
+/** Finds by experiment why a run fails: the step at which the rule matters, and the commands that the failure needs. */
 export function* findFork({ scenario, rule, harm, violations }: Failure): Work<Fork> {
   const origin = originOf(harm, violations);
-  const found = yield* findStep(scenario, rule, checksOf(origin, harm), origin.at);
-  return { ...cardsOf(found, choose(found, origin, CONCERNS[rule] ?? {})), origin, ending: found.ending };
+  const search =
+    rule === null
+      ? recordHarm(scenario, origin.at)
+      : findStep(scenario, rule, checksOf(origin, harm), origin.at);
+  const whole = yield* within([0, 0.5], search);
+  const { kept, isProved } = yield* within([0.5, 1], findNeeds(scenario, origin));
+  const records = withoutNeedless(whole.broken.records, scenario.commands, kept);
+  const found = { ...whole, broken: { items: whole.broken.items, records } };
+  const drawn = cardsOf(found, choose(found, origin, CONCERNS[rule ?? ''] ?? {}, isProved));
+  const needs = { commands: commandsOffCards(drawn.cards, records, scenario.commands, kept), isProved };
+  return { ...drawn, needs, origin, ending: found.ending };
 }

@@ -1,5 +1,5 @@
-import type { CardEvent } from '../../model/fork.ts';
 import type { ProcessId } from '../../model/ids.ts';
+import type { TraceRecord } from '../../model/trace.ts';
 import type { Shown } from './lookups.ts';
 
 /** The fields that tie events together, by weight: a transaction or a key says more than a Region. */
@@ -13,6 +13,10 @@ const TIES: readonly (readonly [weight: number, ...fields: string[]])[] = [
   [2, 'span', 'table', 'view', 'views'],
 ];
 
+const KEYS = ['key', 'keys'];
+const STAMPS = ['startTs', 'lockTs', 'ts', 'sourceTs'];
+const REGIONS = ['region', 'regions', 'source', 'target', 'newRegion'];
+
 /** An event of the rule's step gives way only to one of the harmed key, timestamp or transaction. */
 export const OF_STEP = 7;
 
@@ -24,7 +28,7 @@ const HANDOVERS: readonly string[] = [
   'region.merge-committed',
 ];
 
-function valuesOf(event: CardEvent, fields: readonly string[]): unknown[] {
+function valuesOf(event: TraceRecord['event'], fields: readonly string[]): unknown[] {
   return fields.flatMap((field) => (event as Record<string, unknown>)[field] || []);
 }
 
@@ -56,6 +60,29 @@ export function relevanceTo(evidence: readonly Shown[], actor: ProcessId): (reco
       .filter(({ fields, values }) => valuesOf(record.event, fields).some((value) => values.has(value)))
       .reduce((sum, { weight }) => sum + weight, Number(isActors));
   };
+}
+
+/** Whether an event is about other keys or Regions than the harm, and has no transaction or timestamp in common with it. */
+export function elsewhereThan(
+  evidence: readonly Shown[],
+  past: readonly TraceRecord[],
+): (record: Shown) => boolean {
+  const harmed = (fields: readonly string[]) => {
+    const lists = evidence.flatMap(({ event }) => fields.map((field) => valuesOf(event, [field])));
+    return new Set(lists.filter(({ length }) => length === 1).flat());
+  };
+  const [keys, stamps, regions] = [harmed(KEYS), harmed(STAMPS), harmed(REGIONS)];
+  // A split or a merge has moved the key from one Region to another.
+  for (const { event } of past.toReversed()) {
+    const both = event.kind.startsWith('region.') ? valuesOf(event, REGIONS) : [];
+    if (both.some((region) => regions.has(region))) for (const region of both) regions.add(region);
+  }
+  const differs = (values: readonly unknown[], own: ReadonlySet<unknown>) =>
+    values.length > 0 && own.size > 0 && !values.some((value) => own.has(value));
+  return ({ event }) =>
+    !valuesOf(event, STAMPS).some((value) => stamps.has(value)) &&
+    !valuesOf(event, KEYS).some((value) => keys.has(value)) &&
+    (differs(valuesOf(event, KEYS), keys) || differs(valuesOf(event, REGIONS), regions));
 }
 
 /** Most events of these kinds are routine. */

@@ -3,6 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { Recording, type Consultation } from './recording.ts';
 import { Trial } from './trial.ts';
+import { GRACE_US } from '../../model/fork.ts';
 import type { Fork } from '../../model/fork.ts';
 
 /** Work that is done in portions. Between two it yields a rough share of the whole. */
@@ -10,18 +11,43 @@ export type Work<Result> = Generator<number, Result, void>;
 
 export interface Found {
   /** The run without the rule, up to the harm. */
-  readonly broken: Recording;
+  readonly broken: Pick<Recording, 'records' | 'items'>;
   /** Null: no step was confirmed. */
   readonly step: Consultation | null;
   /** The run with the rule from that step on, or else from its start. */
-  readonly saved: Recording;
+  readonly saved: Pick<Recording, 'records'>;
   readonly ending: Fork['ending'];
 }
 
 const PORTION_ITEMS = 256;
-/** With the rule back too late, the same harm may come a little later. */
-const GRACE_US = 1_000_000;
 const KEYFRAMES = 12;
+
+/** Work whose share lies within a range of a larger one's. */
+export function* within<Result>([from, to]: readonly [number, number], work: Work<Result>): Work<Result> {
+  for (;;) {
+    const next = work.next();
+    if (next.done === true) return next.value;
+    yield from + (to - from) * next.value;
+  }
+}
+
+/** Plays a trial up to a moment, or until `isDone`. A server may assert what a rule that is off ensures, which ends the trial. */
+export function* play(trial: Trial, until: SimTime, isDone: () => boolean, share: number): Work<void> {
+  try {
+    while (!isDone() && trial.run.state === 'running' && !trial.advance(until, PORTION_ITEMS)) yield share;
+  } catch (error) {
+    if (!(error instanceof AssertionError)) throw error;
+    trial.run.state = 'ended';
+  }
+}
+
+/** The history of a harm that no rule prevents. */
+export function* recordHarm(scenario: ScenarioDoc, harmAt: SimTime): Work<Found> {
+  const trial = Trial.of(scenario, '', false);
+  const broken = new Recording(trial, harmAt);
+  while (!trial.advance(harmAt, PORTION_ITEMS)) yield trial.run.world.now / harmAt;
+  return { broken, step: null, saved: { records: [] }, ending: 'harmed' };
+}
 
 /**
  * Finds the rule's step: a consultation of the rule from which on it prevents the harm, while from the next one on it does not.
@@ -32,7 +58,7 @@ export function* findStep(
   rule: string,
   checks: readonly string[],
   harmAt: SimTime,
-): Work<Found> {
+): Work<Found & { readonly broken: Recording }> {
   const first = Trial.of(scenario, rule, false);
   const broken = new Recording(first, harmAt);
   const keyframes: Trial[] = [];
@@ -63,6 +89,7 @@ export function* findStep(
     ).fork(step);
 
   let candidates = broken.consultations;
+  let putOff: Pick<Found, 'step' | 'saved'> | null = null;
   // Short trials nearly always find the step. If it only put the harm off, whole runs try the earlier ones.
   for (const until of [harmAt + GRACE_US, Infinity]) {
     const index = yield* lastThat(candidates, (each) => isSaved(forkAt(each), until));
@@ -71,12 +98,16 @@ export function* findStep(
     const trial = forkAt(step);
     const saved = new Recording(trial, harmAt + GRACE_US);
     if (yield* isSaved(trial, Infinity)) return { broken, step, saved, ending: endingOf(trial) };
+    putOff ??= { step, saved };
     candidates = candidates.slice(0, index);
   }
   const always = Trial.of(scenario, rule, true);
   const saved = new Recording(always, 0);
-  const ending = (yield* isSaved(always, Infinity)) ? endingOf(always) : 'harmed';
-  return { broken, step: null, saved, ending };
+  const failed = { broken, step: null, saved, ending: 'harmed' } as const;
+  if (!(yield* isSaved(always, harmAt + GRACE_US))) return failed;
+  if (yield* isSaved(always, Infinity)) return { ...failed, ending: endingOf(always) };
+  // Something else breaks the same check later, such as a second rule that is off.
+  return { ...failed, ...putOff, ending: 'later' };
 }
 
 const endingOf = ({ isClean }: Trial) => (isClean ? 'clean' : 'spared');

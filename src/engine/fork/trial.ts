@@ -54,7 +54,7 @@ export class Trial {
     };
   }
 
-  /** A run at time 0, in which the rule holds always or never. */
+  /** A run at time 0, in which the rule holds always or never. With '' for a rule it is the document's own run. */
   static of(scenario: ScenarioDoc, rule: string, isOn: boolean): Trial {
     const live = new Switch(rule, isOn);
     const rules: RunRules = { ...scenario.rules, switch: live };
@@ -67,6 +67,13 @@ export class Trial {
   fork(onFrom: number): Trial {
     this.setSwitch();
     return new Trial(this.run.clone(), this.judges.clone(), this.live, onFrom, this.steps);
+  }
+
+  /** A copy that goes on with the commands of another document, which has had the same ones so far. */
+  withCommandsOf(scenario: ScenarioDoc): Trial {
+    const copy = this.fork(this.onFrom);
+    copy.run.scenario = { ...copy.run.scenario, commands: scenario.commands };
+    return copy;
   }
 
   violates(checks: readonly string[]): boolean {

@@ -6,6 +6,7 @@ import {
   applied,
   ARRIVALS,
   arrived,
+  collected,
   copied,
   elected,
   first,
@@ -192,6 +193,7 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     const [, changefeed, checkpoint, key, ts] = says;
     return [
       orElse(overwritten(key, ts), written(key, ts)),
+      collected(key, ts),
       promisedBefore(key, ts),
       seen(
         'changefeed.checkpoint',

@@ -20,7 +20,7 @@ import type { Param, Route } from './route.ts';
 import type { RunPrint } from './run-print.ts';
 import { formatPrint, parsePrint } from './run-print.ts';
 import type { LinkOrigin, Viewpoint } from './viewpoint.ts';
-import { isLook, isTool, NO_VIEWPOINT, SELECTION } from './viewpoint.ts';
+import { isLook, isTool, NO_VIEWPOINT, SELECTION, WHY } from './viewpoint.ts';
 import { didYouMean } from '../nearest.ts';
 import { parseScenario } from '../document/parse.ts';
 import { dropSecrets } from '../document/secrets.ts';
@@ -303,7 +303,8 @@ function readShown(name: string, value: string): Partial<Viewpoint> | null {
   if (name === 'look' && isLook(value)) return { look: value };
   if (name === 'tool' && isTool(value)) return { tool: value };
   if (name === 'stop' && /^[1-9]\d{0,8}$/.test(value)) return { stop: Number(value) };
-  if (name === 'break' && GUARDED_RULES.some(({ id }) => id === value)) return { brokenRule: value };
+  if (name === 'break' && (value === WHY || GUARDED_RULES.some(({ id }) => id === value)))
+    return { brokenRule: value };
   if (name === 'vary' || name === 'point') return { [name]: withoutSecretsInText(value) };
   if (name === 'edit' || name === 'hunt') return { opens: name };
   if (name === 'clicks' && /^\d{1,6}(-\d{1,6})*$/.test(value))

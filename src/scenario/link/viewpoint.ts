@@ -48,13 +48,16 @@ export interface Viewpoint extends Chosen {
   readonly tool?: ToolId;
   /** The stop of its lesson, from 1. */
   readonly stop?: number;
-  /** The run is shown with this rule and without it, side by side. */
+  /** The run is shown with this rule and without it, side by side; or for {@link WHY}, with what has broken it. */
   readonly brokenRule?: string;
   /** The run opens in the builder, or in a hunt. */
   readonly opens?: 'edit' | 'hunt';
   /** The indexes of the commands that the sender added. Absent: they are inferred from the story's script. */
   readonly clicks?: readonly number[];
 }
+
+/** In place of a broken rule: the run as it is, and whichever rule or commands break it. */
+export const WHY = 'why';
 
 export const NO_VIEWPOINT: Viewpoint = { at: null, selection: null };
 

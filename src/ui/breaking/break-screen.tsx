@@ -15,18 +15,20 @@ import { unitStyle, useVenue } from '../widgets/use-venue.ts';
 import './breaking.css';
 import { PAGE_HOST } from '../state/page-host.ts';
 import { BothRuns } from './both-runs.tsx';
-import { isAbout, useBoth, useReady, type BothState } from './use-both.ts';
+import { runAbout, useBoth, useReady, type BothState } from './use-both.ts';
 import { PAUSED } from '../state/playback.ts';
 import type { Fork } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
 import { ForkView } from './fork/fork-view.tsx';
 import { words } from './fork/tell-fork.ts';
+import { headlineOf } from './headline.ts';
 import { useFork } from './fork/use-fork.ts';
 
 /** What a viewer needs to take both runs in, and not longer. */
 const PLAYS_MS = 5_000;
 
 interface BreakProps {
+  /** Or `WHY`. */
   readonly rule: string;
   /** `header` replaces the page's header, and `onward` the buttons that lead elsewhere. */
   readonly header?: ReactNode;
@@ -36,27 +38,31 @@ interface BreakProps {
 /** What breaks without a rule, and why. */
 export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   const page = usePage();
-  const rule = ruleById(id);
+  const given = ruleById(id);
   // A seek goes on, so that Back finds the run where it was sent.
-  useEffect(() => page.store.setState(PAUSED), [page, rule]);
-  const state = useBoth(rule);
+  useEffect(() => page.store.setState(PAUSED), [page, given]);
+  const state = useBoth(given);
   const both = 'both' in state ? state.both : null;
   const halves = playable(both);
-  const search = useFork(id, both);
+  const rule = both === null ? given : both.rule;
+  const search = useFork(both);
   const fork = typeof search === 'number' ? null : search;
   useReady(id, both === null ? !('share' in state) : fork !== null);
   const { share, again } = usePlayed(halves);
-  const open = useUi((all) => (rule !== null && isAbout(all, rule) ? all.scenario : null));
+  const open = useUi((all) => runAbout(all, given));
   const ownCaption = useUi((all) => all.ownCaption);
   const venue = useVenue();
-  if (rule === null) return null;
-  const story = open ?? libraryDoc(rule.story);
+  const story = open ?? libraryDoc(given?.story ?? '');
   const leave = () => showBroken(page.store, null);
   const stepAt = fork?.cards.find(({ isStep }) => isStep)?.at;
   // The broken run gets an entry in the history, so that Back returns here, and to the visitor's own run.
   const lookAround = async (at: SimTime | undefined) => {
     if (both === null) return;
     const { scenario, damage } = both;
+    if (given === null) {
+      leave();
+      return page.controller.seek(at ?? damage.at);
+    }
     const kept = keptFor(scenario, page.store.getState());
     await page.openDocument(scenario, { ...kept, at: at ?? damage.at, selection: null });
     if (page.store.getState().scenario === scenario) page.store.setState({ ruleLeft: id });
@@ -71,23 +77,26 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
         data-view="breaking"
         aria-label={say.breaking.screen}
       >
-        <Sentence words={ownCaption ?? captionOf(state, story, fork)} />
+        <Sentence words={ownCaption ?? captionOf(state, story, fork, given !== null)} />
         <div className="breaking-body">
           {'share' in state && (
             <progress value={state.share} aria-label={say.breaking.working} className="breaking-progress" />
           )}
-          {both !== null && (
-            <Explanation {...{ rule, both, search, share }} onOpen={(at) => void lookAround(at)} />
-          )}
+          {both !== null && <Explanation {...{ both, search, share }} onOpen={(at) => void lookAround(at)} />}
         </div>
         <footer className="breaking-foot">
           <p>
-            <strong>{say.breaking.ruleOff}</strong> {fork === null && tellRule(rule)} <code>{rule.id}</code>{' '}
+            {rule !== null && (
+              <>
+                <strong>{say.breaking.ruleOff}</strong> {fork === null && tellRule(rule)}{' '}
+                <code>{rule.id}</code>{' '}
+              </>
+            )}
             {story !== null && <TimersLabel scenario={story} />}
           </p>
           <span className="story-offers">
             <button type="button" className="btn" onClick={leave} title="Esc">
-              {say.breaking.back}
+              {given === null ? say.breaking.backToRun : say.breaking.back}
             </button>
             {halves !== null && (
               <button type="button" className="btn" onClick={again}>
@@ -101,7 +110,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
                   className="btn"
                   disabled={both === null}
                   onClick={() =>
-                    both !== null && openHunt(page.store, { scenario: both.scenario, brokenRule: rule.id })
+                    both !== null && openHunt(page.store, { scenario: both.scenario, brokenRule: rule?.id })
                   }
                 >
                   {say.hunt.shrinkThis}
@@ -114,13 +123,15 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
                 >
                   {stepAt === undefined ? say.breaking.lookAround : say.breaking.lookAtStep}
                 </button>
-                <button
-                  type="button"
-                  className="btn btn-ink"
-                  onClick={() => showBroken(page.store, ruleAfter(rule).id)}
-                >
-                  {say.breaking.next}
-                </button>
+                {given !== null && (
+                  <button
+                    type="button"
+                    className="btn btn-ink"
+                    onClick={() => showBroken(page.store, ruleAfter(given).id)}
+                  >
+                    {say.breaking.next}
+                  </button>
+                )}
               </>
             )}
           </span>
@@ -160,16 +171,12 @@ function playable(both: Both | null): Halves | null {
 
 const titleOf = (story: ScenarioDoc | null): string => tellStory(story?.id, story?.title ?? '');
 
-function captionOf(state: BothState, story: ScenarioDoc | null, fork: Fork | null): string {
-  if ('error' in state) return say.breaking.failed(state.error);
-  if ('share' in state) return say.breaking.working;
-  if (state.both === null) return say.breaking.held(((story?.untilUs ?? 0) / 1e6).toFixed(1));
-  if (fork?.ending === 'harmed') return say.breaking.failsAnyway;
-  const { damage, receipt } = state.both;
-  if (receipt?.form === 'rows') return say.breaking.keysWrong(receipt.differing, receipt.claim);
-  if (receipt?.found.label === 'copiedSum' && receipt.holds === false)
-    return say.breaking.tornSum(String(receipt.found.value), String(receipt.told.value));
-  return say.damage(damage.says);
+function captionOf(state: BothState, story: ScenarioDoc | null, fork: Fork | null, hasRule: boolean): string {
+  const { failed, working, searching, held, unbroken } = say.breaking;
+  if ('error' in state) return failed(state.error);
+  if ('share' in state) return hasRule ? working : searching;
+  if (state.both === null) return (hasRule ? held : unbroken)(((story?.untilUs ?? 0) / 1e6).toFixed(1));
+  return headlineOf(state.both, fork);
 }
 
 /** Plays both runs together, from just before they diverge up to the harm. With reduced motion it jumps to the end. */

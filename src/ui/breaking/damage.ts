@@ -3,6 +3,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { hasTwoNumbers } from '../causes/receipt-promises.ts';
 import { topicOf } from '../causes/receipt.ts';
+import { GRACE_US } from '../../model/fork.ts';
 import type { Harm } from '../../model/fork.ts';
 
 /** What a rule is there to prevent, as it happened. */
@@ -62,12 +63,17 @@ export function violationsOf(records: readonly TraceRecord[]): Damage[] {
   );
 }
 
+/** Whether the run with the rule, whose first violations are `remaining`, is still free of this one at about its time. */
+export function isPrevented({ check, at }: Damage, remaining: readonly Damage[]): boolean {
+  return !remaining.some((each) => each.check === check && each.at <= at + GRACE_US);
+}
+
 const sizeOf = (says: ViolationStatement): number => (says[0] === 'checkpoint-soundness.lacks' ? says[6] : 0);
 
 /** The violation that is nearest to a reader, and of those the largest or else the first. Inner promises count only if the rule guards them. */
-export function damageOf(records: readonly TraceRecord[], guards: readonly string[]): Damage | null {
+export function damageOf(violations: readonly Damage[], guards: readonly string[]): Damage | null {
   return (
-    violationsOf(records)
+    violations
       .filter(({ check, says }) => rankOf(says) < RANK.inner || guards.includes(check) || isOfLog(says))
       .sort(
         (a, b) =>

@@ -7,7 +7,8 @@ import type { RuleSpec } from '../../scenario/rules/index.ts';
 import { usePage } from '../state/context.ts';
 import { tell } from '../strings/index.ts';
 import { samePlain } from '../../base/same.ts';
-import { withAndWithout } from '../../scenario/rules/with-and-without.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isAbout, withAndWithout } from '../../scenario/rules/with-and-without.ts';
 import type { UiState } from '../state/store.ts';
 
 export type BothState =
@@ -16,32 +17,35 @@ export type BothState =
 /** Coming back from a card computes nothing again. */
 let last: { readonly key: unknown; readonly both: Both | null } | null = null;
 
-/** Whether the open run is the rule's story, or a run without the rule. A rule that has no story takes any run. */
-export function isAbout({ scenario, ruleLeft, huntLeft }: UiState, rule: RuleSpec): boolean {
-  if (scenario === null) return false;
+/** The open run if it is about the rule, or was opened for it; else null. */
+export function runAbout(
+  { scenario, ruleLeft, huntLeft }: UiState,
+  rule: RuleSpec | null,
+): ScenarioDoc | null {
+  if (scenario === null || rule === null) return scenario;
   // No run lists a rule that is off by default, so the screen that has opened the run tells.
   const hunted = huntLeft !== null && 'rule' in huntLeft ? huntLeft.rule : null;
-  return (
-    [scenario.id, ''].includes(rule.story) || [...scenario.rules.off, ruleLeft, hunted].includes(rule.id)
-  );
+  return isAbout(rule, scenario) || [ruleLeft, hunted].includes(rule.id) ? scenario : null;
 }
 
-/** Computes the runs with and without the rule. They start from the open run, clicks included, if it is about that rule; else from the rule's story. */
+/**
+ * Computes the runs with and without the rule. They start from the open run, clicks included, if it is about that rule; else from the
+ * rule's story. Without a rule, it is found for the open run.
+ */
 export function useBoth(rule: RuleSpec | null): BothState {
   const page = usePage();
   const [state, setState] = useState<BothState>({ share: 0 });
   useEffect(() => {
-    if (rule === null) return undefined;
     const work = new AbortController();
     const { signal } = work;
     const compute = async () => {
       const ui = page.store.getState();
       // A lesson uses the unchanged story, because the reader's commands may have removed the harm.
-      const here =
-        isAbout(ui, rule) && ui.screen.kind === 'break' ? withBatchEnd(await page.engine.document()) : null;
-      const scenario = here ?? libraryDoc(rule.story);
+      const isOpen = rule === null || (runAbout(ui, rule) !== null && ui.screen.kind === 'break');
+      const brokenAt = ui.marks.find(({ kind }) => kind === 'violation')?.at ?? null;
+      const scenario = isOpen ? withBatchEnd(await page.engine.document(), brokenAt) : libraryDoc(rule.story);
       if (scenario === null || signal.aborted) return;
-      const key = [rule.id, withAndWithout(rule, scenario)];
+      const key = rule === null ? [scenario] : [rule.id, withAndWithout(rule, scenario)];
       if (last !== null && samePlain(last.key, key)) return setState({ both: last.both });
       const done = await runBoth(
         () => page.startSpareEngine(signal),

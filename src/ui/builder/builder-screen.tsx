@@ -10,8 +10,10 @@ import { sentenceOf } from './sentence.ts';
 import { BuilderSession } from './session.ts';
 import { beyond, MOMENTS_US } from './steps.ts';
 import { lettersOf, seconds } from '../strings/format.ts';
-import { usePage } from '../state/context.ts';
-import { huntHere, tryEveryFailure } from '../state/navigate.ts';
+import { WHY } from '../../scenario/link/viewpoint.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { huntHere, showBroken, tryEveryFailure } from '../state/navigate.ts';
+import { isBroken } from '../state/rules.ts';
 import { RUN } from '../state/screen.ts';
 import type { BuilderStart } from '../state/screen.ts';
 import { piecesOf, plainOf } from '../narration/markup.ts';
@@ -72,6 +74,7 @@ export function BuilderScreen({ from }: { from: BuilderStart }) {
 function Header() {
   const page = usePage();
   const { session, undo, redo } = useBuilder();
+  const hasBroken = useUi(isBroken);
   const [showsJson, setShowsJson] = useState(false);
   // A narrow header has room only for the title, Menu and Copy link.
   const isWide = useWindowSize().w >= 1_000;
@@ -144,6 +147,15 @@ function Header() {
       >
         {say.layouts.tryEveryFailure}
       </button>
+      {hasBroken && (
+        <button
+          type="button"
+          className="btn btn-ink max-sm:px-2"
+          onClick={() => void session.settled().then(() => showBroken(page.store, WHY))}
+        >
+          {say.breaking.why}
+        </button>
+      )}
     </>
   );
   return (

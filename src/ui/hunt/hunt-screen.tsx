@@ -7,6 +7,7 @@ import { formatMoment, US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
+import { WHY } from '../../scenario/link/viewpoint.ts';
 import { runAddress } from '../../scenario/link/address.ts';
 import { ruleById } from '../state/rules.ts';
 import { RUN, withBrokenRule, withoutHunt } from '../state/screen.ts';
@@ -53,7 +54,9 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   };
   const watchFailure = ({ scenario, finding }: Failing) => {
     const isRules = state.find?.control === 'clean' && finding.says !== null;
-    return watch(scenario, scenario.commands[0]?.at ?? finding.at, isRules ? (rule?.id ?? null) : null);
+    // The control had all rules on, so it singles one out only if no other was off.
+    const breaking = plan.off.length === 1 ? (rule?.id ?? null) : WHY;
+    return watch(scenario, scenario.commands[0]?.at ?? finding.at, isRules ? breaking : null);
   };
   const failing: Failing | null = state.shrunk ?? state.unrelated[0] ?? null;
   const known = knownFailureOf(shown);

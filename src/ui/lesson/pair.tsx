@@ -1,4 +1,5 @@
 import { useMemo } from 'react';
+import { must } from '../../base/assert.ts';
 import { isStoryId } from '../../scenario/library/catalogue.ts';
 import { BothRuns } from '../breaking/both-runs.tsx';
 import { useBoth, useReady } from '../breaking/use-both.ts';
@@ -8,8 +9,8 @@ import { say } from '../strings/index.ts';
 /** A step's story with a rule and without it, at rest at the harm. */
 export function Pair({ rule, story, isShown }: { rule: string; story: string; isShown: boolean }) {
   const broken = useMemo(() => {
-    const known = ruleById(rule);
-    return known !== null && isStoryId(story) ? { ...known, story } : known;
+    const known = must(ruleById(rule), 'the rule of a lesson’s pair');
+    return isStoryId(story) ? { ...known, story } : known;
   }, [rule, story]);
   const state = useBoth(broken);
   useReady(rule, !('share' in state));

@@ -89,7 +89,7 @@ async function breakIt({ store, controller }: Page): Promise<void> {
   const { ruleFor } = await import('../state/rules.ts');
   const rule = ruleFor(store.getState());
   if (rule === null) controller.toast('info', say.breaking.noRule);
-  else showBroken(store, rule.id);
+  else showBroken(store, rule);
 }
 
 /** A letter, digit or sign by itself, which speech input may type by accident (WCAG 2.1.4). */

@@ -103,6 +103,7 @@ class FakeEngine implements SpareEngine {
   }
 
   findFork = async () => 0;
+  findRule = async () => 0;
 
   async compare(): ReturnType<SpareEngine['compare']> {
     return ++this.comparisons < 3 ? 'pending' : { ok: true, value: [EFFECT] };

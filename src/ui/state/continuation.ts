@@ -1,4 +1,5 @@
 import type { ClickMode } from '../../model/click.ts';
+import type { SimTime } from '../../model/time.ts';
 import { isAddedCaption, momentOf } from '../../scenario/document/captions.ts';
 import { batchEndOf, isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
@@ -22,7 +23,7 @@ export function hasAuthoredFuture({ scenario, commands, lesson, marks, cursor }:
   );
 }
 
-/** The open run for a tool that plays it to its end. A continued one then includes the clicks after its story's end. */
-export function withBatchEnd(scenario: ScenarioDoc): ScenarioDoc {
-  return { ...scenario, untilUs: batchEndOf(scenario, null) };
+/** The open run for a tool that plays it to its end. A continued one then includes the clicks after its story's end, and `moment`. */
+export function withBatchEnd(scenario: ScenarioDoc, moment: SimTime | null = null): ScenarioDoc {
+  return { ...scenario, untilUs: batchEndOf(scenario, moment) };
 }

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
+import type { MarkRow } from '../../model/series.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { WHY } from '../../scenario/link/viewpoint.ts';
 import { BREAKABLE_RULES } from '../../scenario/rules/index.ts';
 import { ruleAfter, ruleFor } from './rules.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
@@ -12,10 +15,31 @@ test('"Next rule" visits every rule that can be broken, and then begins again', 
   expect(rule).toBe(shown[0]);
 });
 
+const STORY = must(libraryDoc('stale-leader'), 'the story');
+const VIOLATION: MarkRow = { at: 1, kind: 'violation', says: '', command: null };
+
+function offered(
+  changes: Partial<ScenarioDoc>,
+  marks: readonly MarkRow[] = [],
+  ruleLeft: string | null = null,
+) {
+  const scenario = { ...STORY, ...changes };
+  return ruleFor({ scenario, commands: scenario.commands, marks, ruleLeft });
+}
+
 test('a run that a card has opened leads back to its rule only while that is off', () => {
-  const original = must(libraryDoc('stale-leader'), 'the story');
-  const ruleWith = (off: string[]) =>
-    ruleFor({ scenario: { ...original, rules: { off } }, original, ruleLeft: 'R-CHECK-LEADER' })?.id;
-  expect(ruleWith(['R-SORT', 'R-CHECK-LEADER'])).toBe('R-CHECK-LEADER');
-  expect(ruleWith(['R-SORT'])).toBe('R-SORT');
+  expect(offered({ rules: { off: ['R-SORT', 'R-CHECK-LEADER'] } }, [], 'R-CHECK-LEADER')).toBe(
+    'R-CHECK-LEADER',
+  );
+  expect(offered({ rules: { off: ['R-SORT'] } }, [], 'R-CHECK-LEADER')).toBe(WHY);
+});
+
+test('only a story is known to show its rule, and any other broken run is asked why', () => {
+  const rules = { off: ['R-CHECK-LEADER'] };
+  expect(offered({})).toBe('R-CHECK-LEADER');
+  expect(offered({ rules }, [VIOLATION])).toBe('R-CHECK-LEADER');
+  expect(offered({ rules, commands: [] }, [VIOLATION])).toBe(WHY);
+  expect(offered({ seed: 99 }, [VIOLATION])).toBe(WHY);
+  expect(offered({ id: 'mine' }, [VIOLATION])).toBe(WHY);
+  expect(offered({ id: 'mine' })).toBeNull();
 });

@@ -1,4 +1,6 @@
-import { isStoryId } from '../../scenario/library/catalogue.ts';
+import { samePlain } from '../../base/same.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { WHY } from '../../scenario/link/viewpoint.ts';
 import { BREAKABLE_RULES, GUARDED_RULES, holds } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import type { UiState } from './store.ts';
@@ -8,18 +10,29 @@ export function ruleOf(story: string): RuleSpec | null {
   return BREAKABLE_RULES.find((rule) => rule.story === story) ?? null;
 }
 
-/** The rule to break in the open run: one that has been switched off in it, as in the find of a hunt, or else its story's. */
+/**
+ * What the open run offers to explain; null if nothing. A story is known to show its own rule. In any other run that is broken, or
+ * lacks a rule, experiments must find out which one matters.
+ */
 export function ruleFor({
   scenario,
-  original,
   ruleLeft,
-}: Pick<UiState, 'scenario' | 'original' | 'ruleLeft'>): RuleSpec | null {
+  commands,
+  marks,
+}: Pick<UiState, 'scenario' | 'ruleLeft' | 'commands' | 'marks'>): string | null {
   if (scenario === null) return null;
-  const { id: story, rules } = scenario;
-  const switched = rules.off.find(
-    (id) => original?.rules.off.includes(id) === false || !isStoryId(story) || ruleById(id)?.story === story,
-  );
-  return ruleById(ruleToReturnTo({ scenario, ruleLeft }) ?? switched ?? '') ?? ruleOf(story);
+  const story = libraryDoc(scenario.id);
+  const switched = scenario.rules.off.filter((id) => story?.rules.off.includes(id) !== true);
+  const own = switched.length === 0 ? ruleOf(scenario.id) : ruleById(switched.join());
+  const isStory = samePlain({ ...scenario, commands, rules: story?.rules }, story);
+  const isKnown = own?.story === scenario.id && (isStory || !isBroken({ marks }));
+  const found = isBroken({ marks }) || switched.length > 0 ? WHY : null;
+  return ruleToReturnTo({ scenario, ruleLeft }) ?? (isKnown ? own.id : found);
+}
+
+/** As far as the run has been computed. */
+export function isBroken({ marks }: Pick<UiState, 'marks'>): boolean {
+  return marks.some(({ kind }) => kind === 'violation');
 }
 
 /** The rule whose cards have opened this run, unless the visitor has switched it back on since. */

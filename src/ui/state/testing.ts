@@ -217,6 +217,10 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve(null);
   }
 
+  findRule() {
+    return Promise.resolve({ first: null, rule: null, remaining: [], tried: [], untried: 0 });
+  }
+
   worstLag() {
     return Promise.resolve(null);
   }

@@ -1,23 +1,26 @@
+import { WHY } from '../../scenario/link/viewpoint.ts';
 import { openHunt, showBroken } from '../state/navigate.ts';
-import { ruleFor, ruleToReturnTo } from '../state/rules.ts';
+import { isBroken, ruleFor, ruleToReturnTo } from '../state/rules.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
 /**
  * For stories about a rule: the same run without it, or a search for another. Once the script is over, this is what to do next.
- * A run that a card has opened always offers the way back.
+ * A broken run always offers to say why, and one that a card has opened the way back.
  */
 export function BreakOffer({ isWanted }: { isWanted: boolean }) {
   const { store } = usePage();
-  const { rule, isOver, isBack } = useUi(({ scenario, original, ruleLeft, commands, shownAt, shown }) => ({
-    rule: ruleFor({ scenario, original, ruleLeft })?.id ?? null,
-    isBack: ruleToReturnTo({ scenario, ruleLeft }) !== null,
-    isOver: shown?.run !== 'running' || !commands.some(({ at }) => at > shownAt),
+  const { rule, isOver, isBack, hasBroken } = useUi((state) => ({
+    rule: ruleFor(state),
+    isBack: ruleToReturnTo(state) !== null,
+    hasBroken: isBroken(state),
+    isOver: state.shown?.run !== 'running' || !state.commands.some(({ at }) => at > state.shownAt),
   }));
-  if (rule === null || !(isWanted || isBack)) return null;
+  if (rule === null || !(isWanted || isBack || hasBroken)) return null;
+  const words = hasBroken ? say.breaking.why : say.breaking.offer;
   return (
     <>
-      {!isBack && (
+      {!isBack && !hasBroken && rule !== WHY && (
         <button
           type="button"
           className="btn"
@@ -30,12 +33,12 @@ export function BreakOffer({ isWanted }: { isWanted: boolean }) {
       )}
       <button
         type="button"
-        className={isOver || isBack ? 'btn btn-ink' : 'btn'}
+        className={isOver || isBack || hasBroken ? 'btn btn-ink' : 'btn'}
         title="B"
         data-break-offer=""
         onClick={() => showBroken(store, rule)}
       >
-        {isBack ? say.breaking.backToWhy : say.breaking.offer}
+        {isBack ? say.breaking.backToWhy : words}
       </button>
     </>
   );

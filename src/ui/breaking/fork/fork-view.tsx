@@ -2,7 +2,6 @@ import { Check, X } from 'lucide-react';
 import type { CSSProperties } from 'react';
 import type { Fork } from '../../../model/fork.ts';
 import type { SimTime } from '../../../model/time.ts';
-import type { RuleSpec } from '../../../scenario/rules/index.ts';
 import { tellRule } from '../../strings/index.ts';
 import type { Both } from '../run-both.ts';
 import { Arrows } from './arrows.tsx';
@@ -12,25 +11,16 @@ import './fork.css';
 
 interface ForkProps {
   readonly fork: Fork;
-  readonly rule: RuleSpec;
   readonly both: Both;
   readonly onOpen: (at: SimTime) => void;
 }
 
 /** One history on the lanes of its processes, and its two endings. Below the pictures of both runs it is a single row. */
-export function ForkView({ fork, rule, both, onOpen }: ForkProps) {
-  const {
-    title,
-    leadUp,
-    without,
-    open,
-    step: stepLabel,
-    withRule,
-    withRuleAlways,
-    noStep,
-    endings,
-  } = words();
-  const { cards, origin, later, instead } = tellFork(fork, rule.id, both);
+export function ForkView({ fork, both, onOpen }: ForkProps) {
+  const { title, leadUp, open, step: stepLabel, withRule, withRuleAlways, noStep, endings } = words();
+  const { rule, searched } = both;
+  const without = rule === null ? words().asItRan : words().without;
+  const { cards, needs, origin, later, instead } = tellFork(fork, both);
   const pair = misorderedIn(fork);
   const lanes = [...new Set(cards.map(({ lane }) => lane))];
   const step = cards.findIndex(({ isStep }) => isStep);
@@ -75,19 +65,27 @@ export function ForkView({ fork, rule, both, onOpen }: ForkProps) {
           ))}
         </ol>
       </div>
+      <Needs {...needs} isProved={fork.needs.isProved} />
       <div className="fork-endings">
-        <div className="fork-saved" data-ending={fork.ending}>
-          <h2>
-            <i aria-hidden="true">{fork.ending === 'harmed' ? <X /> : <Check />}</i>
-            {step < 0 ? withRuleAlways : withRule(step + 1)}
-          </h2>
-          <p className="fork-rule">{firstSentence(tellRule(rule))}</p>
-          <p>
-            {instead.map(({ text }) => `${text} `)}
-            <strong>{endings[fork.ending]}</strong>
-            {step < 0 && fork.ending !== 'harmed' && ` ${noStep}`}
-          </p>
-        </div>
+        {rule === null ? (
+          <div className="fork-saved" data-ending="harmed">
+            <h2>{searched.untried === 0 ? words().noRule : words().noRuleFound}</h2>
+            <p>{words().tried(searched.tried, searched.untried)}</p>
+          </div>
+        ) : (
+          <div className="fork-saved" data-ending={fork.ending}>
+            <h2>
+              <i aria-hidden="true">{fork.ending === 'harmed' ? <X /> : <Check />}</i>
+              {step < 0 ? withRuleAlways : withRule(step + 1)}
+            </h2>
+            <p className="fork-rule">{firstSentence(tellRule(rule))}</p>
+            <p>
+              {instead.map(({ text }) => `${text} `)}
+              <strong>{endings[fork.ending]}</strong>
+              {step < 0 && fork.ending !== 'harmed' && ` ${noStep}`}
+            </p>
+          </div>
+        )}
         <button type="button" className="fork-harm" title={open} onClick={() => onOpen(fork.origin.at)}>
           <small>
             <i aria-hidden="true">
@@ -108,6 +106,25 @@ export function ForkView({ fork, rule, both, onOpen }: ForkProps) {
       </div>
       <Arrows arrows={fork.arrows} hasMessages={hasLanes} />
     </section>
+  );
+}
+
+function Needs({ named, folded, isProved }: ReturnType<typeof tellFork>['needs'] & { isProved: boolean }) {
+  const { needs, moreCommands } = words();
+  const lead = needs(named, isProved);
+  if (folded.length === 0) return named.length > 0 && <p className="fork-needs">{lead}</p>;
+  return (
+    <details className="fork-needs">
+      <summary>
+        {lead}
+        {moreCommands(folded.length, named.length > 0)}
+      </summary>
+      <ul>
+        {folded.map((command, i) => (
+          <li key={i}>{command}</li>
+        ))}
+      </ul>
+    </details>
   );
 }
 

@@ -4,6 +4,9 @@ import { withStageNames } from '../../../model/log.ts';
 import { formatDuration, US_PER_S, type SimTime } from '../../../model/time.ts';
 import { formatTs, type Ts } from '../../../model/ts.ts';
 import { answerFor } from '../../../model/words/violations/cases.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../../scenario/document/document.ts';
+import { withZoneNames } from '../../base/zone-name.ts';
+import { stepWords } from '../../state/command-words.ts';
 import { short } from '../../base/short.ts';
 import { forkEn, type ForkWords } from '../../strings/en/fork/index.ts';
 import type { Names } from '../../strings/fork-words.ts';
@@ -18,6 +21,9 @@ export interface ToldCard extends Card {
   readonly text: string;
 }
 
+/** Further commands that the harm needs are in a fold. */
+const NAMED_MAX = 2;
+
 /** It matters which store gave these: it may not be the leader. */
 const isAnswer = (event: CardEvent): boolean =>
   event.kind === 'client.acked' || (event.kind === 'txn.read' && event.keys.length === 1);
@@ -29,7 +35,8 @@ export const words = (): ForkWords => lateWords('fork', forkEn);
 export const moment = (at: SimTime): string => `${(at / US_PER_S).toFixed(3)} s`;
 
 /** A fork in the language of the page. */
-export function tellFork(fork: Fork, rule: string, both: Both) {
+export function tellFork(fork: Fork, both: Both) {
+  const rule = both.rule?.id ?? '';
   const names = namesIn(fork);
   const tellCard = (card: Card): ToldCard => {
     const who = card.process;
@@ -41,9 +48,26 @@ export function tellFork(fork: Fork, rule: string, both: Both) {
   };
   return {
     cards: fork.cards.map(tellCard),
+    needs: needsOf(fork, both.scenario),
     origin: tellHarm(fork.origin, names),
     later: laterIn(both, fork.origin, names),
     instead: fork.instead.map(tellCard),
+  };
+}
+
+/** The commands that no card shows. The application's requests come last, as the cards have their outcome. */
+function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc) {
+  const all = needs.commands.flatMap((place) => commands[place] ?? []);
+  const isRequest = (command: ScenarioCommand) =>
+    'key' in command
+      ? command.do !== 'splitRegion'
+      : 'txn' in command || 'keys' in command || 'pairs' in command;
+  const first = all.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
+  const tellCommand = (command: ScenarioCommand) =>
+    words().commandAt(named(withZoneNames(stepWords(command, commands), cluster)), moment(command.at));
+  return {
+    named: first.map(tellCommand),
+    folded: all.filter((each) => !first.includes(each)).map(tellCommand),
   };
 }
 

@@ -9,7 +9,7 @@ const BUDGET_MS = 100;
 const found = new WeakMap<Both, Fork>();
 
 /** The fork of a broken run, or until then the share of the search that is done. Leaving the screen ends the search. */
-export function useFork(rule: string, both: Both | null): Fork | number {
+export function useFork(both: Both | null): Fork | number {
   const page = usePage();
   const [state, setState] = useState<Fork | number>(0);
   useEffect(() => {
@@ -17,6 +17,7 @@ export function useFork(rule: string, both: Both | null): Fork | number {
     const work = new AbortController();
     const engine = page.startSpareEngine(work.signal);
     const { scenario, damage: harm, violations } = both;
+    const rule = both.rule?.id ?? null;
     const search = async () => {
       while (!found.has(both)) {
         const answer = await engine.findFork({ scenario, rule, harm, violations }, BUDGET_MS);
@@ -27,6 +28,6 @@ export function useFork(rule: string, both: Both | null): Fork | number {
     };
     search().catch((error: unknown) => work.signal.aborted || page.crashed(error));
     return () => work.abort();
-  }, [page, rule, both]);
+  }, [page, both]);
   return (both && found.get(both)) ?? state;
 }

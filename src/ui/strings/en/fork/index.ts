@@ -8,9 +8,10 @@ export const forkEn = {
   harms,
   lapses,
   title: 'Why it broke',
-  searching: 'Looking for the step at which the rule matters …',
+  searching: 'Looking for the step and the commands that matter …',
   leadUp: 'What leads up to it',
   without: 'Without the rule',
+  asItRan: 'What happens',
   step: 'the rule’s step',
   open: 'Open the run at this moment',
   network: 'Network',
@@ -37,9 +38,21 @@ export const forkEn = {
   withRule: (card: number) => `With the rule, from step ${card} on`,
   withRuleAlways: 'With the rule, from the start',
   noStep: 'No single step was confirmed as the cause.',
+  commandAt: (command: string, moment: string) => `${command} (${moment})`,
+  needs: (commands: readonly string[], isProved: boolean) =>
+    `${isProved ? 'The failure also needs' : 'The search stopped early, and has not ruled out'}: ${commands.join('; ')}`,
+  moreCommands: (count: number, isMore: boolean) =>
+    `${isMore ? '; ' : ''}${count} ${isMore ? 'more ' : ''}${count === 1 ? 'command' : 'commands'}`,
+  noRule: 'No single rule prevents this',
+  noRuleFound: 'No rule was found that prevents this',
+  tried: (rules: readonly string[], untried: number) =>
+    rules.length === 0
+      ? 'Every rule is on.'
+      : `It also happens with any one of these switched on: ${rules.join(', ')}. ${untried === 0 ? 'Every other rule is on.' : `Another ${untried} were not tried.`}`,
   endings: {
     clean: 'From there, every check holds to the end of the run.',
     spared: 'This harm never comes, though another check still fails.',
+    later: 'This harm does not come then, though the same check fails later.',
     harmed: 'The run fails with the rule, too.',
   },
 };

@@ -8,9 +8,10 @@ export const forkZh: ForkWords = {
   harms,
   lapses,
   title: '为什么会出错',
-  searching: '正在寻找这条规则起作用的那一步……',
+  searching: '正在寻找起作用的那一步和所需的命令……',
   leadUp: '起因',
   without: '没有这条规则',
+  asItRan: '发生了什么',
   step: '关键一步',
   open: '在这一时刻打开运行',
   network: '网络',
@@ -34,9 +35,20 @@ export const forkZh: ForkWords = {
   withRule: (card) => `从第 ${card} 步起有这条规则`,
   withRuleAlways: '从一开始就有这条规则',
   noStep: '没有哪一步被证实是原因。',
+  commandAt: (command, moment) => `${command}（${moment}）`,
+  needs: (commands, isProved) =>
+    `${isProved ? '出错还需要' : '搜索提前结束，尚未排除'}：${commands.join('；')}`,
+  moreCommands: (count, isMore) => `${isMore ? '；另有 ' : ''}${count} 条命令`,
+  noRule: '没有哪一条规则能单独避免它',
+  noRuleFound: '没有找到能避免它的规则',
+  tried: (rules, untried) =>
+    rules.length === 0
+      ? '所有规则都已开启。'
+      : `开启以下任意一条，它仍会发生：${rules.join('、')}。${untried === 0 ? '其余规则都已开启。' : `另有 ${untried} 条未尝试。`}`,
   endings: {
     clean: '从那时起直到运行结束，所有检查都成立。',
     spared: '这个损害不会发生，但仍有别的检查失败。',
+    later: '这个损害不会在此时发生，但同一项检查稍后仍会失败。',
     harmed: '即使有这条规则，运行也会出错。',
   },
 };

@@ -9,73 +9,52 @@ const value = (text: string | null): string => (text === null ? '空' : `“${wi
 const DAMAGE: readonly Case<string>[] = [
   when(
     ['linearizability.read'],
-    (says) => marked`关闭规则后，[[|较新的写入丢失]]：读取 ${says[1]} 仍得到 ${value(says[3])}。`,
+    (says) => marked`[[|较新的写入丢失]]：读取 ${says[1]} 仍得到 ${value(says[3])}。`,
   ),
   when(
     ['read-your-writes.older'],
-    (says) => marked`关闭规则后，[[|读到的是旧数据]]：得到 ${value(says[3])}，而不是 ${value(says[4])}。`,
+    (says) => marked`[[|读到的是旧数据]]：得到 ${value(says[3])}，而不是 ${value(says[4])}。`,
   ),
-  when(
-    ['linearizability.swapped'],
-    () => marked`关闭规则后，本该只有一个客户端成功，却有[[|两个都成功了]]。`,
-  ),
+  when(['linearizability.swapped'], () => marked`本该只有一个客户端成功，却有[[|两个都成功了]]。`),
   when(['linearizability.not-swapped'], (says) =>
     says[2] === says[3]
-      ? marked`关闭规则后，[[|成功的 CAS 却返回失败]]。`
-      : marked`关闭规则后，[[|CAS 读到了错误的值]]：${value(says[3])}。`,
+      ? marked`[[|成功的 CAS 却返回失败]]。`
+      : marked`[[|CAS 读到了错误的值]]：${value(says[3])}。`,
   ),
   when(
     ['bank-sum.other-sum'],
     (says) =>
-      marked`关闭规则后，[[|总额凭空${says[4] > says[7] ? '多了' : '少了'}]]：原来是 ${says[7]}，现在是 ${says[4]}。`,
+      marked`[[|总额凭空${says[4] > says[7] ? '多了' : '少了'}]]：原来是 ${says[7]}，现在是 ${says[4]}。`,
   ),
   when(
     ['state-machine-safety.other-command'],
-    (says) =>
-      marked`关闭规则后，[[|store ${says[5]} 与 store ${says[2]} 不一致]]：日志第 ${says[3]} 条的内容不同。`,
+    (says) => marked`[[|store ${says[5]} 与 store ${says[2]} 不一致]]：日志第 ${says[3]} 条的内容不同。`,
   ),
-  when(
-    ['checkpoint-soundness.lacks'],
-    () => marked`关闭规则后，下游集群[[|缺少一个变更]]，而 checkpoint 已越过该变更。`,
-  ),
-  when(['point-in-time.differs'], () => marked`关闭规则后，一个 syncpoint 指向[[|上游从未有过的状态]]。`),
-  when(['store-id.outdated'], () => marked`关闭规则后，capture [[|一直请求已下线的 store]]，无法同步。`),
-  when(['no-loop.came-back'], () => marked`关闭规则后，[[|变更回流]]到源集群。`),
-  when(
-    ['redo-coverage.outrun'],
-    () => marked`关闭规则后，下游集群[[|进度超过 redo log]]，已无法靠日志恢复一致。`,
-  ),
-  when(['downstream-equality.differs'], () => marked`关闭规则后，下游集群最终的[[|数据不一致]]。`),
-  when(
-    ['causality.earlier'],
-    (says) => marked`关闭规则后，${says[1]} 的[[|新写入被当作旧版本]]，永远读不到。`,
-  ),
-  when(['tso-monotonic.granted-again'], (says) => marked`关闭规则后，${says[1]} 会分配[[|过去的时间戳]]。`),
-  when(
-    ['tso-window.bound-fell', 'tso-window.not-saved'],
-    () => marked`关闭规则后，PD 会丢失[[|时间戳的分配进度]]。`,
-  ),
-  when(
-    ['provider-order.went-back'],
-    (says) => marked`关闭规则后，store ${says[1]} 给写入分配了[[|旧时间戳]]。`,
-  ),
-  when(['write-availability.refused'], () => marked`关闭规则后，PD 一旦不可用，[[|写入就失败]]。`),
-  when(
-    ['resolved-ts-safety.late-write'],
-    () => marked`关闭规则后，一次写入[[|在 resolved ts 越过它之后]]才生效。`,
-  ),
+  when(['checkpoint-soundness.lacks'], () => marked`下游集群[[|缺少一个变更]]，而 checkpoint 已越过该变更。`),
+  when(['point-in-time.differs'], () => marked`本应一致的时间点上出现了[[|上游从未有过的状态]]。`),
+  when(['store-id.outdated'], () => marked`capture [[|一直请求已下线的 store]]，无法同步。`),
+  when(['no-loop.came-back'], () => marked`[[|变更回流]]到源集群。`),
+  when(['redo-coverage.outrun'], () => marked`下游集群[[|进度超过 redo log]]，已无法靠日志恢复一致。`),
+  when(['downstream-equality.differs'], () => marked`下游集群最终的[[|数据不一致]]。`),
+  when(['causality.earlier'], (says) => marked`${says[1]} 的[[|新写入被当作旧版本]]，永远读不到。`),
+  when(['tso-monotonic.granted-again'], (says) => marked`${says[1]} 会分配[[|过去的时间戳]]。`),
+  when(['tso-window.bound-fell', 'tso-window.not-saved'], () => marked`PD 会丢失[[|时间戳的分配进度]]。`),
+  when(['provider-order.went-back'], (says) => marked`store ${says[1]} 给写入分配了[[|旧时间戳]]。`),
+  when(['write-availability.refused'], () => marked`PD 一旦不可用，[[|写入就失败]]。`),
+  when(['resolved-ts-safety.late-write'], () => marked`一次写入[[|在 resolved ts 越过它之后]]才生效。`),
   when(['resolved-ts-safety.sent'], (says) =>
     says[6][0] === 'subscription.resolved'
-      ? marked`关闭规则后，store 发出了[[|已被 resolved ts 越过的变更]]。`
-      : marked`关闭规则后，store [[|向未开启的订阅]]发送变更。`,
+      ? marked`store 发出了[[|已被 resolved ts 越过的变更]]。`
+      : marked`store [[|向未开启的订阅]]发送变更。`,
   ),
-  when(
-    ['resolved-ts-safety.published', 'resolved-ts-safety.initialized'],
-    () => marked`关闭规则后，store [[|未完成增量扫描]]就发布了 resolved ts。`,
+  when(['resolved-ts-safety.published'], (says) =>
+    says[5][0] === 'subscription.scanning'
+      ? marked`store [[|未完成增量扫描]]就发布了 resolved ts。`
+      : marked`store [[|为未建立的订阅]]发布了 resolved ts。`,
   ),
   when(
     ['resolved-ts-quorum.no-majority'],
-    () => marked`关闭规则后，store [[|可能已不是 leader]]，却仍代表 Region 响应。`,
+    () => marked`store [[|可能已不是 leader]]，却仍代表 Region 响应。`,
   ),
   when(
     [
@@ -83,123 +62,91 @@ const DAMAGE: readonly Case<string>[] = [
       'resolved-ts-progress.never-told',
       'resolved-ts-progress.dead-lock',
     ],
-    (says) => marked`关闭规则后，[[|Region ${says[1]} 的同步停滞]]。`,
+    (says) => marked`[[|Region ${says[1]} 的同步停滞]]。`,
   ),
-  when(['snapshot-cut.out-of-order'], () => marked`关闭规则后，store [[|跳过了一个变更]]，发出了更晚的。`),
-  when(['snapshot-cut.not-sent'], () => marked`关闭规则后，store [[|漏发了一个变更]]。`),
+  when(['snapshot-cut.out-of-order'], () => marked`store [[|跳过了一个变更]]，发出了更晚的。`),
+  when(['snapshot-cut.not-sent'], () => marked`store [[|漏发了一个变更]]。`),
   when(
     ['sink-memory.over-quota'],
-    (says) => marked`关闭规则后，store ${says[1]} 为慢 capture 缓存的数据[[|超出了内存配额]]。`,
+    (says) => marked`store ${says[1]} 为慢 capture 缓存的数据[[|超出了内存配额]]。`,
   ),
-  when(['single-writer.former-holder'], () => marked`关闭规则后，[[|两个 capture 同时写入]]相同的 key。`),
+  when(['single-writer.former-holder'], () => marked`[[|两个 capture 同时写入]]相同的 key。`),
   when(
     ['ddl-order.row-early', 'ddl-order.row-late'],
-    (says) => marked`关闭规则后，行变更与 ${says[4]} 到达下游的[[|顺序错误]]。`,
+    (says) => marked`行变更与 ${says[4]} 到达下游的[[|顺序错误]]。`,
   ),
-  when(['ddl-once.again'], (says) => marked`关闭规则后，较新的数据写入之后，${says[2]} [[|又执行了一次]]。`),
-  when(['ddl-once.piled-up'], (says) => marked`关闭规则后，${says[2]} 等待加索引时超时，[[|反复入队]]。`),
-  when(
-    ['ddl-complete.lost'],
-    (says) => marked`关闭规则后，${says[3]} [[|永远不会同步到下游]]，而 checkpoint 照常推进。`,
-  ),
-  when(
-    ['tables-covered.checkpoint'],
-    (says) => marked`关闭规则后，[[|${says[3]} 不再同步]]，而 checkpoint 照常推进。`,
-  ),
-  when(
-    ['tables-covered.redo'],
-    (says) => marked`关闭规则后，redo log[[|缺少 ${says[3]} 的行]]，却声称已经包含。`,
-  ),
+  when(['ddl-once.again'], (says) => marked`较新的数据写入之后，${says[2]} [[|又执行了一次]]。`),
+  when(['ddl-once.piled-up'], (says) => marked`${says[2]} 等待加索引时超时，[[|反复入队]]。`),
+  when(['ddl-complete.lost'], (says) => marked`${says[3]} [[|永远不会同步到下游]]，而 checkpoint 照常推进。`),
+  when(['tables-covered.checkpoint'], (says) => marked`[[|${says[3]} 不再同步]]，而 checkpoint 照常推进。`),
+  when(['tables-covered.redo'], (says) => marked`redo log[[|缺少 ${says[3]} 的行]]，却声称已经包含。`),
   when(
     ['target-contents.differs'],
-    (says) => marked`关闭规则后，${says[2]} 的 ${says[4]} 行中[[|有 ${says[3]} 行一直是错的]]。`,
+    (says) => marked`${says[2]} 的 ${says[4]} 行中[[|有 ${says[3]} 行一直是错的]]。`,
   ),
-  when(['target-contents.untrue'], (says) => marked`关闭规则后，${says[4]} 收到了[[|上游从未有过的行]]。`),
-  when(
-    ['sink-order.beyond-resolved'],
-    () => marked`关闭规则后，变更[[|在 resolved ts 覆盖之前]]就被写到了下游。`,
-  ),
-  when(['sink-order.older'], () => marked`关闭规则后，下游集群收到的变更[[|顺序错误]]。`),
-  when(
-    ['owner-writes.former-owner', 'owner-writes.went-back'],
-    () => marked`关闭规则后，[[|前任 owner 覆盖了]]继任者保存的内容。`,
-  ),
+  when(['target-contents.untrue'], (says) => marked`${says[4]} 收到了[[|上游从未有过的行]]。`),
+  when(['sink-order.beyond-resolved'], () => marked`变更[[|在 resolved ts 覆盖之前]]就被写到了下游。`),
+  when(['sink-order.older'], () => marked`下游集群收到的变更[[|顺序错误]]。`),
+  when(['owner-writes.went-back'], () => marked`[[|已保存的 checkpoint 回退了]]。`),
+  when(['owner-writes.former-owner'], () => marked`[[|前任 owner 覆盖了]]继任者保存的内容。`),
   when(
     ['snapshot-isolation.wrong-version', 'snapshot-isolation.past-changed'],
-    () => marked`关闭规则后，读请求[[|漏掉了]]早于其时间戳的提交。`,
+    () => marked`读请求[[|漏掉了]]早于其时间戳的提交。`,
   ),
   when(
     ['snapshot-isolation.lost-update'],
-    (says) => marked`关闭规则后，[[|发生更新丢失]]：两个事务并发写入了 ${says[1]}。`,
+    (says) => marked`[[|发生更新丢失]]：两个事务并发写入了 ${says[1]}。`,
   ),
-  when(
-    ['lock-exclusive.taken'],
-    (says) => marked`关闭规则后，第一个事务还持有锁，[[|第二个事务就锁住了 ${says[2]}]]。`,
-  ),
-  when(['deadlock-ends.lasts'], () => marked`关闭规则后，事务[[|互相等待]]，没有人打破这个循环。`),
-  when(['old-value.wrong'], (says) => marked`关闭规则后，${says[2]} 的变更带有[[|错误的旧值]]。`),
-  when(
-    ['safe-ts-sound.lacks'],
-    (says) => marked`关闭规则后，store ${says[2]} 在[[|缺少已提交数据]]时仍会响应读请求。`,
-  ),
-  when(['gc-safe-point.read'], () => marked`关闭规则后，读请求访问了[[|已被回收的版本]]。`),
+  when(['lock-exclusive.taken'], (says) => marked`第一个事务还持有锁，[[|第二个事务就锁住了 ${says[2]}]]。`),
+  when(['deadlock-ends.lasts'], () => marked`事务[[|互相等待]]，没有人打破这个循环。`),
+  when(['old-value.wrong'], (says) => marked`${says[2]} 的变更带有[[|错误的旧值]]。`),
+  when(['safe-ts-sound.lacks'], (says) => marked`store ${says[2]} 在[[|缺少已提交数据]]时仍会响应读请求。`),
+  when(['gc-safe-point.read'], () => marked`读请求访问了[[|已被回收的版本]]。`),
   when(
     ['gc-safe-point.collected', 'gc-safe-point.value-gone'],
-    () => marked`关闭规则后，仍然需要的[[|版本被 GC 清理]]。`,
+    () => marked`仍然需要的[[|版本被 GC 清理]]。`,
   ),
-  when(['txn-atomicity.carried-in-part'], () => marked`关闭规则后，下游集群出现了[[|半个事务]]。`),
+  when(['txn-atomicity.carried-in-part'], () => marked`下游集群出现了[[|半个事务]]。`),
   when(
     ['txn-atomicity.half', 'txn-atomicity.never-committed', 'txn-atomicity.told-too-much'],
-    () => marked`关闭规则后，留下了[[|半个事务]]。`,
+    () => marked`留下了[[|半个事务]]。`,
   ),
-  when(
-    ['election-safety.two-leaders'],
-    (says) => marked`关闭规则后，Region ${says[1]} [[|在同一任期有两个 leader]]。`,
-  ),
+  when(['election-safety.two-leaders'], (says) => marked`Region ${says[1]} [[|在同一任期有两个 leader]]。`),
   when(
     ['election-safety.other-leader'],
-    (says) => marked`关闭规则后，store ${says[2]} [[|跟随了本任期并未当选的 leader]]。`,
+    (says) => marked`store ${says[2]} [[|跟随了本任期并未当选的 leader]]。`,
   ),
   when(
     ['merge-completeness.late-write'],
-    (says) => marked`关闭规则后，Region ${says[1]} [[|在 PrepareMerge 之后]]仍接受写入。`,
+    (says) => marked`Region ${says[1]} [[|在 PrepareMerge 之后]]仍接受写入。`,
   ),
   when(
     ['merge-completeness.source-gone', 'merge-completeness.source-behind'],
-    (says) => marked`关闭规则后，store ${says[1]} [[|在没有最新源 Region 的情况下]]完成了合并。`,
+    (says) => marked`store ${says[1]} [[|在没有最新源 Region 的情况下]]完成了合并。`,
   ),
   when(
     ['merge-rollback.both'],
-    (says) => marked`关闭规则后，store ${says[4]} [[|回滚了合并]]，而 store ${says[3]} 已完成合并。`,
+    (says) => marked`store ${says[4]} [[|回滚了合并]]，而 store ${says[3]} 已完成合并。`,
   ),
-  when(
-    ['stream-content.differs'],
-    (says) => marked`关闭规则后，${says[2]} 发布了[[|TiKV 在该位置从未有过的行]]。`,
-  ),
-  when(
-    ['stream-alignment.took'],
-    (says) => marked`关闭规则后，join 视图 ${says[2]} [[|混合了两个 epoch 的行]]。`,
-  ),
+  when(['stream-content.differs'], (says) => marked`${says[2]} 发布了[[|TiKV 在该位置从未有过的行]]。`),
+  when(['stream-alignment.took'], (says) => marked`join 视图 ${says[2]} [[|混合了两个 epoch 的行]]。`),
   when(
     ['stream-one-epoch.differs'],
-    (says) => marked`关闭规则后，${says[2]} 重启后数据是旧的，消费位置却是新的，[[|跳过了部分变更]]。`,
+    (says) => marked`${says[2]} 重启后数据是旧的，消费位置却是新的，[[|跳过了部分变更]]。`,
   ),
-  when(
-    ['stream-epoch-order.not-next'],
-    (says) => marked`关闭规则后，${says[2]} 从[[|比已发布的更旧的 epoch]] 重启。`,
-  ),
+  when(['stream-epoch-order.not-next'], (says) => marked`${says[2]} 从[[|比已发布的更旧的 epoch]] 重启。`),
   when(
     ['stream-upstream-first.ahead', 'stream-created-below.ahead'],
-    (says) => marked`关闭规则后，${says[2]} [[|进度超过了上游视图]]。`,
+    (says) => marked`${says[2]} [[|进度超过了上游视图]]。`,
   ),
-  when(['stream-log-kept.truncated'], (says) => marked`关闭规则后，${says[4]} 尚未消费的[[|变更被截断]]。`),
-  when(['leader-calm.lonely'], (says) => marked`关闭规则后，孤立的 store ${says[2]} [[|反复发起选举]]。`),
+  when(['stream-log-kept.truncated'], (says) => marked`${says[4]} 尚未消费的[[|变更被截断]]。`),
+  when(['leader-calm.lonely'], (says) => marked`孤立的 store ${says[2]} [[|反复发起选举]]。`),
   when(
     ['leader-calm.still-leads'],
-    (says) => marked`关闭规则后，store ${says[2]} [[|以为自己仍是 leader]]，尽管它已被取代。`,
+    (says) => marked`store ${says[2]} [[|以为自己仍是 leader]]，尽管它已被取代。`,
   ),
 ];
 
-export function damage(says: ViolationStatement): string {
-  return answerFor(DAMAGE, says) ?? marked`关闭规则后，[[|违反了一项保证]]。`;
+export function damage(says: ViolationStatement, guarantee: string): string {
+  return answerFor(DAMAGE, says) ?? marked`这项保证不再成立：[[|${guarantee}]]。`;
 }

@@ -1,0 +1,67 @@
+import type { Page } from '@playwright/test';
+import { must } from '../src/base/assert.ts';
+import type { ScenarioDoc } from '../src/scenario/document/document.ts';
+import { libraryDoc } from '../src/scenario/library/index.ts';
+import { encodeLink } from '../src/scenario/link/codec.ts';
+import type { Viewpoint } from '../src/scenario/link/viewpoint.ts';
+import { openDemo } from '../src/playwright/index.ts';
+import { axeOn } from './axe.ts';
+import { act, expect, frameOf, freshTest, linkOf, open, seek, test } from './helpers.ts';
+
+const headline = (page: Page) => page.locator('[data-view=breaking] [data-caption]');
+const why = (page: Page) => page.getByRole('button', { name: 'Why did it break?' });
+
+async function linkTo(id: string, changes: Partial<ScenarioDoc>, viewpoint: Partial<Viewpoint>) {
+  const scenario = { ...must(libraryDoc(id), id), id: 'mine', beats: [], ...changes };
+  const link = await encodeLink(scenario, { at: null, selection: null, ...viewpoint });
+  return must(link.ok ? link.value : null, 'a link');
+}
+
+test('after a click that breaks a guarantee, a phone has the button, and a card returns to the run', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(
+    page,
+    await linkTo('first-light', { commands: [], rules: { off: ['R-CKPT-MIN'] } }, { at: 2_000_000 }),
+  );
+  await act(page, 'kill process=capture-b');
+  await expect(why(page)).toHaveCount(0);
+  await seek(page, '6s');
+  await expect(why(page)).toBeInViewport();
+  await why(page).click();
+  await expect(headline(page)).toContainText(/^Without the rule, \d+ keys? (is|are) wrong/);
+  await expect(page.locator('.breaking-foot')).toContainText('R-CKPT-MIN');
+  expect(await linkOf(page)).toContain('break=why');
+  await page.locator('.fork-card').filter({ hasText: 'Capture B crashes' }).click();
+  await expect.poll(async () => (await frameOf(page)).at).toBe(2_000_000);
+  await expect(why(page)).toBeVisible();
+});
+
+test('a failure that no rule prevents has its commands and its harm, also from the builder', async ({
+  page,
+}) => {
+  const lies = [2, 3].map(
+    (store) =>
+      ({
+        at: 500_000,
+        do: 'fault',
+        id: `l${store}`,
+        fault: 'lying-disk',
+        with: { process: `store-${store}` },
+      }) as const,
+  );
+  const commands = [...lies, ...must(libraryDoc('ack-before-disk'), 'the story').commands];
+  await page.goto(`./${await linkTo('ack-before-disk', { commands }, { opens: 'edit' })}`);
+  await why(page).click();
+  await expect(headline(page)).toContainText(/^In this run, /);
+  await expect(page.locator('.fork-saved')).toContainText('No single rule prevents this');
+  await expect(page.locator('.fork')).toContainText(/disk of store [23].* lies/);
+  expect((await axeOn(page).analyze()).violations).toEqual([]);
+});
+
+freshTest('a demo presses the button', async ({ page }) => {
+  const link = await linkTo('forgotten-lease', { rules: { off: ['R-NO-EARLY-VOTE'] } }, { at: 6_000_000 });
+  const demo = await openDemo(link, { url: './', pace: 0, page });
+  expect(await demo.why()).toMatch(/^Without the rule, a read is stale/);
+});

@@ -1,0 +1,81 @@
+import type { Card, CardEvent } from '../../model/fork.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+
+/** What a command does by itself, at its own moment. */
+const DIRECT: readonly TraceKind[] = [
+  'fault.began',
+  'process.crashed',
+  'process.paused',
+  'process.resumed',
+  'process.started',
+];
+
+/** The records without the faults, stops and starts of those commands that the harm can do without, so that no card shows them. */
+export function withoutNeedless(
+  records: readonly TraceRecord[],
+  commands: readonly ScenarioCommand[],
+  kept: readonly number[],
+): TraceRecord[] {
+  const commandOf = commandsBehind(records, commands);
+  return records.filter((record) => {
+    const place = commandOf(record);
+    return place === undefined || kept.includes(place);
+  });
+}
+
+/** The places of the needed commands that no card shows. */
+export function commandsOffCards(
+  cards: readonly Card[],
+  records: readonly TraceRecord[],
+  commands: readonly ScenarioCommand[],
+  kept: readonly number[],
+): number[] {
+  const shown = new Set<unknown>(cards.flatMap((card) => card.events));
+  const onCards = records.filter(({ event }) => shown.has(event)).map(commandsBehind(records, commands));
+  const hasResultOnCard = (command: ScenarioCommand | undefined) =>
+    command !== undefined &&
+    cards.some((card) => card.events.some((event) => isResultOf(command, event, card.at)));
+  return kept.filter((place) => !onCards.includes(place) && !hasResultOnCard(commands[place]));
+}
+
+function isResultOf(command: ScenarioCommand, event: CardEvent, at: SimTime): boolean {
+  if (command.do === 'heal') return event.kind === 'fault.began' && event.id === command.id;
+  if (at < command.at) return false;
+  switch (command.do) {
+    case 'splitRegion':
+      return event.kind === 'region.split-proposed' && event.region === command.region;
+    case 'mergeRegion':
+      return event.kind === 'region.merge-committed' && event.source === command.region;
+    case 'pauseChangefeed':
+      return (
+        event.kind === 'changefeed.state-changed' &&
+        event.changefeed === command.changefeed &&
+        event.state === 'stopped'
+      );
+    default:
+      return false;
+  }
+}
+
+/** Finds the place of the command that has brought a record about directly. */
+function commandsBehind(records: readonly TraceRecord[], commands: readonly ScenarioCommand[]) {
+  const places = new Map(
+    records.flatMap(({ item, event }) =>
+      event.kind === 'command.applied' ? [[item, Number(event.id.slice(1)) - 1] as const] : [],
+    ),
+  );
+  return ({ at, item, event }: TraceRecord): number | undefined => {
+    if (!DIRECT.includes(event.kind)) return undefined;
+    // A process starts in a queue item of its own.
+    const restart = commands.findIndex(
+      (each) =>
+        each.at === at &&
+        each.do === 'restart' &&
+        event.kind === 'process.started' &&
+        each.process === event.process,
+    );
+    return places.get(item) ?? (restart < 0 ? undefined : restart);
+  };
+}

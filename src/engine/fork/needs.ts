@@ -1,0 +1,71 @@
+import { Shrinker } from '../../hunt/shrink.ts';
+import { GRACE_US } from '../../model/fork.ts';
+import type { Harm } from '../../model/fork.ts';
+import { inOrder } from '../../scenario/document/commands.ts';
+import { isContinuation } from '../../scenario/document/continuation.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { play, type Work } from './search.ts';
+import { Trial } from './trial.ts';
+
+const KEYFRAMES_MAX = 24;
+const NO_PRINT = { steps: 0, digits: [] };
+
+export interface Needs {
+  /** The harm still comes with only these commands, by their places in the document. */
+  readonly kept: readonly number[];
+  /** It does not come without any one of them. False if the search has reached its bound first. */
+  readonly isProved: boolean;
+}
+
+/** Finds the commands that a harm needs. The hunt's shrinker chooses which to leave out, and trials tell it whether the check still fails. */
+export function* findNeeds(scenario: ScenarioDoc, { at, check, says }: Harm): Work<Needs> {
+  const places = scenario.commands.flatMap((each, i) => (each.at <= at && !isContinuation(each) ? i : []));
+  // Without its continuation a run has another load, and without the later commands it may end before the harm.
+  const fixed = scenario.commands.filter((_, i) => !places.includes(i));
+  const finding = { check, says, words: '', at, seenAt: at };
+  const commands = scenario.commands.filter((_, i) => places.includes(i));
+  const shrinker = new Shrinker(
+    { scenario: { ...scenario, commands }, finding, print: NO_PRINT },
+    { goal: { on: 'violation' }, control: null },
+  );
+  const keyframes = new Map<string, Trial>();
+  let left = 1;
+  for (const jobs of shrinker.dropCommands())
+    for (const [i, job] of jobs.entries()) {
+      left *= 0.85;
+      const whole = { ...scenario, commands: inOrder([...fixed, ...job.scenario.commands]) };
+      const { fails, events } = yield* tryOut(whole, check, at + GRACE_US, keyframes, 1 - left);
+      const answer = { scenario: job.scenario, finding: fails ? finding : null, control: null };
+      if (!shrinker.hear({ ...answer, print: NO_PRINT, events, refused: [] }, i)) break;
+    }
+  return { kept: shrinker.best.kept.flatMap((i) => places[i] ?? []), isProved: !shrinker.isExhausted };
+}
+
+/** Runs with the same first commands are the same up to the next one, so each goes on from a keyframe of an earlier one. */
+function* tryOut(
+  scenario: ScenarioDoc,
+  check: string,
+  until: number,
+  keyframes: Map<string, Trial>,
+  share: number,
+) {
+  const moments = [...new Set(scenario.commands.flatMap(({ at }) => (at > 0 && at <= until ? at - 1 : [])))];
+  const keyAt = (moment: number) => keyOf(scenario.commands, moment);
+  const known = [...keyframes].filter(([key, { run }]) => key === keyAt(run.world.now));
+  const [newest] = known.map(([, each]) => each).sort((a, b) => b.run.world.now - a.run.world.now);
+  const trial = newest?.withCommandsOf(scenario) ?? Trial.of(scenario, '', false);
+  const { world } = trial.run;
+  const before = world.handled;
+  const fails = () => trial.violates([check]);
+  for (const moment of moments.filter((each) => each > world.now)) {
+    yield* play(trial, moment, fails, share);
+    if (world.now === moment && !fails() && keyframes.size < KEYFRAMES_MAX)
+      keyframes.set(keyAt(moment), trial.fork(Infinity));
+  }
+  yield* play(trial, until, fails, share);
+  return { fails: fails(), events: world.handled - before };
+}
+
+function keyOf(commands: readonly ScenarioCommand[], moment: number): string {
+  return JSON.stringify([moment, commands.filter(({ at }) => at <= moment)]);
+}

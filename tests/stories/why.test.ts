@@ -1,0 +1,152 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { changed } from '../../src/engine/outcome/testing.ts';
+import { engineOf, storyOf } from '../../src/engine/testing.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { withRule } from '../../src/scenario/rules/index.ts';
+import { withAndWithout } from '../../src/scenario/rules/with-and-without.ts';
+import { runBoth } from '../../src/ui/breaking/run-both.ts';
+import { ruleById } from '../../src/ui/state/rules.ts';
+import { drawsOf } from '../matrix.ts';
+import { bothOf, explanationOf, forkOf, startEngine } from './broken.ts';
+
+/** Why did my run break? Here nobody names the rule, and no story's id gives it away. */
+
+function own(story: ScenarioDoc, off: readonly string[], script: readonly string[] = []): ScenarioDoc {
+  const rules = off.reduce((all, id) => withRule(all, id, false), story.rules);
+  return { ...changed(story, script), id: 'mine', beats: [], rules };
+}
+
+async function why(scenario: ScenarioDoc) {
+  const both = await bothOf(null, scenario);
+  const fork = await forkOf(both);
+  return { both, fork, rule: both.rule?.id ?? null, lines: explanationOf(both, fork) };
+}
+
+function violatedWith(scenario: ScenarioDoc, places: readonly number[]): string[] {
+  const commands = scenario.commands.filter((_, i) => places.includes(i));
+  const engine = engineOf({ ...scenario, commands, stopOnViolation: false }, false);
+  engine.advance(scenario.untilUs);
+  return engine.violations.map(({ check }) => check);
+}
+
+test('a harmless fault does not replace the partition', async () => {
+  const slow = '2.8s fault id=x fault=slow-disk process=store-1 addUs=1000';
+  const { rule, lines } = await why(own(storyOf('stale-leader'), ['R-CHECK-LEADER'], [slow]));
+  expect(rule).toBe('R-CHECK-LEADER');
+  expect(lines[1]).toContain('Store 1 is cut off from store 2');
+  expect(lines.join('\n')).not.toContain('fsync');
+});
+
+test('a flaw of the real system is explained by the rule that it lacks', async () => {
+  const { rule, fork } = await why(own(storyOf('merge-resolved-ts'), []));
+  expect([rule, fork.ending]).toEqual(['R-RTS-HONOUR-DISCARD', 'clean']);
+});
+
+test('of two rules, the one behind the first violation is shown with its own harm', async () => {
+  const scenario = own(storyOf('lost-lease'), ['R-SUICIDE', 'R-CKPT-MIN']);
+  const { rule, both, fork, lines } = await why(scenario);
+  const [first] = violatedWith(scenario, [...scenario.commands.keys()]);
+  expect(must(ruleById(rule ?? ''), 'a rule').guards).toContain(first);
+  expect(fork.ending).not.toBe('harmed');
+  expect(both.damage.check).toBe(first);
+  const other = await bothOf('R-CKPT-MIN', scenario);
+  expect([...lines, ...explanationOf(other, await forkOf(other))].join('\n')).not.toMatch(
+    /former owner|with the rule, too/,
+  );
+}, 120_000);
+
+test('lying disks have no rule, but their commands and their harm', async () => {
+  const lies = [2, 3].map((store) => `0.5s fault id=l${store} fault=lying-disk process=store-${store}`);
+  const scenario = own(storyOf('ack-before-disk'), [], lies);
+  const { rule, lines, both } = await why(scenario);
+  expect([rule, both.searched.untried]).toEqual([null, 0]);
+  expect(lines[0]).toMatch(/^In this run, /);
+  expect(lines.join('\n')).toMatch(/disk of store [23].* lies/);
+  // Asked about a rule that is not to blame, it does not say that nothing broke.
+  expect(await runBoth(startEngine, ruleById('R-SORT'), scenario)).toMatchObject({
+    value: { rule: expect.anything() as unknown },
+  });
+}, 120_000);
+
+test('a subscription to another Region gets no card', async () => {
+  const scenario = own(
+    storyOf('first-light', { commands: [], untilUs: 9_000_000 }),
+    ['R-EPOCH-EVENT'],
+    ['3s splitRegion region=1'],
+  );
+  const { rule, lines } = await why(scenario);
+  expect(rule).toBe('R-EPOCH-EVENT');
+  expect(lines.join('\n')).not.toMatch(/subscribes to Region [2-6]/);
+}, 120_000);
+
+test('a violation without a headline of its own names its guarantee', async () => {
+  const { lines } = await why(own(storyOf('hot-region', { untilUs: 2_000_000 }), ['R-LOCK-BEFORE-TS']));
+  expect(lines[0]).toMatch(/^Without the rule, this no longer holds: [A-Z]\w* .{12,}\.$/);
+});
+
+test('an unbroken run has nothing to explain', async () => {
+  expect(await runBoth(startEngine, null, storyOf('one-write'))).toEqual({ ok: true, value: null });
+});
+
+test.each(['R-READ-EPOCH-RECHECK', 'R-VOTE-AFTER-PERSIST'])(
+  'what %s names is enough, and each command of it is needed',
+  async (id) => {
+    const both = await bothOf(id);
+    const { origin, needs } = await forkOf(both);
+    const all = [...both.scenario.commands.keys()];
+    expect(needs.isProved).toBe(true);
+    expect(needs.commands.length).toBeGreaterThan(1);
+    // A later command can keep the run from ending, and one that undoes nothing is no valid document.
+    for (const place of needs.commands.filter((i) => both.scenario.commands[i]?.do !== 'fault'))
+      expect(
+        violatedWith(
+          both.scenario,
+          all.filter((i) => i !== place),
+        ),
+        `without command ${place}`,
+      ).not.toContain(origin.check);
+  },
+);
+
+const QUICK = [
+  'R-NO-EARLY-VOTE',
+  'R-READ-CTX-UNIQUE',
+  'R-READ-EPOCH-RECHECK',
+  'R-CAS-ONCE',
+  'R-FLUSH-LEADER',
+  'R-TSO-CLEAR',
+  'R-VOTE-LOG-CHECK',
+  'R-CHECK-QUORUM',
+  'R-FIFO-ENDPOINT',
+];
+/** No run of those stories consults them. */
+const UNRELATED = ['R-STREAM-ALIGN', 'R-DDL-ONCE', 'R-TXN-DEADLOCK', 'R-REDO-FIRST'];
+
+test.each(
+  fc
+    .sample(fc.tuple(fc.constantFrom(...UNRELATED), fc.integer({ min: 2, max: 9 })), {
+      seed: 132,
+      numRuns: drawsOf(QUICK.length),
+    })
+    .map(([other, tenths], i) => ({ rule: QUICK[i] ?? '', other, share: tenths / 10 })),
+)(
+  '$rule is explained the same with a harmless fault, and $other off',
+  async ({ rule: id, other, share }) => {
+    const rule = must(ruleById(id), 'the rule');
+    const sides = withAndWithout(rule, storyOf(rule.story));
+    if (!sides.ok) throw new Error(sides.error);
+    const plain = await why(own(sides.value.broken, []));
+    const { at, process } = must(
+      plain.fork.cards.findLast((card) => card.process.startsWith('store-')),
+      'a card of a store',
+    );
+    // It is the newest fault on a store that is involved, and changes no timing.
+    const stall = `${Math.floor((at * (9 + share)) / 10)}us fault id=x fault=stall-lane process=${process} lane=apply region=99`;
+    const noisy = await why(own(sides.value.broken, [other], [stall]));
+    expect([plain.rule, noisy.rule]).toEqual([id, id]);
+    expect(noisy.lines).toEqual(plain.lines);
+  },
+  120_000,
+);
