@@ -55,7 +55,7 @@ export function ChartControls({
   const { medianUs, slowestUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
   const { point: pointAt, lineAt, tip } = useCommandName(state, box, painter.window);
   const pickAt = (point: Point, isTouch: boolean) => {
-    const [write, lag] = [painter.writeAt(point), painter.lagAt(point)];
+    const [write, lag] = [painter.writeAt(point), painter.peakAt(point)];
     const ref = (lag && refTo.lag(lag)) ?? (write && refTo.write(write));
     if (ref !== undefined && canExplain(state)) return () => explain(controller, ref);
     if (write?.op === 'txn') return () => void controller.followTxnOf(write);

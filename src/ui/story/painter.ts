@@ -152,7 +152,7 @@ export class StagePainter {
   }
 
   /** The spike of lag whose peak or label is at a point of the stage. */
-  lagAt(point: Point): LagId | undefined {
+  peakAt(point: Point): LagId | undefined {
     return this.lagSpots.find(({ box }) => contains(box, point))?.lag;
   }
 
