@@ -28,7 +28,12 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
   {
     reports: ['tikv#13520'],
     happened: 'Writes were stamped before the store had confirmed that it leads.',
-    stories: ['h4a-stamped-before-elected', 'h9-cas-order'],
+    stories: ['h4a-stamped-before-elected'],
+  },
+  {
+    reports: ['tikv#13550'],
+    happened: 'A get missed a compare-and-swap, which had its timestamp before it had its turn.',
+    stories: ['h9-cas-order'],
   },
   {
     reports: ['tikv#12970'],
