@@ -52,11 +52,13 @@ test('a failure that no rule prevents has its commands and its harm, also from t
       }) as const,
   );
   const commands = [...lies, ...must(libraryDoc('ack-before-disk'), 'the story').commands];
-  await page.goto(`./${await linkTo('ack-before-disk', { commands }, { opens: 'edit' })}`);
+  await page.goto(`./${await linkTo('ack-before-disk', { commands }, { opens: 'edit', at: 30_000_000 })}`);
   await why(page).click();
   await expect(headline(page)).toContainText(/^In this run, /);
   await expect(page.locator('.fork-saved')).toContainText('No single rule prevents this');
-  await expect(page.locator('.fork')).toContainText(/disk of store [23].* lies/);
+  await expect(page.locator('.fork')).toContainText(
+    /disk of store.[23] acknowledges what it has not written/,
+  );
   expect((await axeOn(page).analyze()).violations).toEqual([]);
 });
 

@@ -160,8 +160,8 @@ test.describe('other screens', () => {
   });
 
   test('Why it broke', async ({ page }) => {
-    await open(page, '#/stale-leader?break=R-CHECK-LEADER');
-    await expect(page.locator('.fork-arrows text')).toBeVisible(SLOWLY);
+    await open(page, '#/late-heartbeat?break=R-READ-CTX-UNIQUE');
+    await expect(page.locator('.history svg')).toBeVisible(SLOWLY);
     await keep(page, 'why');
   });
 

@@ -232,15 +232,15 @@ describe('run', () => {
 
 describe('the way to an explanation', () => {
   test('a failing run prints the link that explains it, and that link fails the same way', async () => {
-    const failed = await cli(['run', 'forgotten-lease', '--off', 'R-NO-EARLY-VOTE']);
+    const failed = await cli(['run', 'forgotten-lease', '--off', 'R-NO-EARLY-VOTE'], { real: true });
     const link = /^why it broke: (\S+break=why\S*)$/m.exec(failed.err)?.[1] ?? '';
-    const again = await cli(['open', link]);
+    const again = await cli(['open', link], { real: true });
     expect([failed.code, again.code, again.out]).toEqual([1, 1, failed.out]);
-    expect((await cli(['run', 'forgotten-lease'])).err).toBe('');
+    expect((await cli(['run', 'forgotten-lease'], { real: true })).err).toBe('');
   });
 
   test('open runs what a link with a broken rule shows', async () => {
-    const { code, out, err } = await cli(['open', '#/forgotten-lease?break=R-NO-EARLY-VOTE']);
+    const { code, out, err } = await cli(['open', '#/forgotten-lease?break=R-NO-EARLY-VOTE'], { real: true });
     expect([code, out]).toEqual([1, expect.stringContaining('read-your-writes')]);
     expect(err).toContain('note: the link shows this run without R-NO-EARLY-VOTE');
   });

@@ -1,3 +1,4 @@
+import type { History } from './history.ts';
 import type { ProcessId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { EventOf } from './trace.ts';
@@ -8,6 +9,8 @@ export interface Harm {
   readonly at: SimTime;
   readonly check: string;
   readonly says: ViolationStatement;
+  /** A command, such as a disk that lies, has forfeited the guarantee. The run reports this as damage, and its trace has no record of it. */
+  readonly isForfeited?: boolean;
 }
 
 /** The kinds of events that a card can show. Each has a plain sentence in every language. */
@@ -110,6 +113,8 @@ export interface SentMessage {
   readonly to: ProcessId;
   readonly sentAt: SimTime;
   readonly at: SimTime;
+  /** What a slow batch of Raft messages holds. */
+  readonly batch?: readonly (readonly [region: number, type: string])[];
 }
 
 /** One moment of one process. */
@@ -145,6 +150,8 @@ export interface Fork {
    * bound, and they are only those that it has not ruled out.
    */
   readonly needs: { readonly commands: readonly number[]; readonly isProved: boolean };
+  /** Null unless the failure is a race. */
+  readonly history: History | null;
   /** The violation that the cards lead to. The harm of the headline is the same, or a later one. */
   readonly origin: Harm;
   /** What happens with the rule from its step on. */
@@ -155,7 +162,7 @@ export interface Fork {
 
 /** What runs with each missing rule have shown. */
 export interface RuleVerdict {
-  /** The run's first violation; null if it has none, or if the rule was given. */
+  /** The run's first violation, or else its first finding of damage; null if it has neither, or if the rule was given. */
   readonly first: Harm | null;
   /** The rule that prevents it; null if none of `tried` does. */
   readonly rule: string | null;
@@ -172,4 +179,4 @@ export const GRACE_US = 1_000_000;
 /** A message that takes longer than this is part of the explanation. */
 const SLOW_US = 100_000;
 
-export const isSlow = ({ sentAt, at }: SentMessage): boolean => at - sentAt > SLOW_US;
+export const isSlow = ({ sentAt, at }: Pick<SentMessage, 'sentAt' | 'at'>): boolean => at - sentAt > SLOW_US;

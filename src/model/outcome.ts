@@ -35,6 +35,16 @@ export interface Outcome {
   readonly atRest: boolean;
 }
 
+/**
+ * Whether a guarantee is broken, even if a command has forfeited it. Rows that a second changefeed overwrote do not count: their
+ * damage already names the writer.
+ */
+export function hasFindings({ safety, damage }: Outcome): boolean {
+  const isFinding = ([name, check]: CaveatStatement) =>
+    name === 'damage.findings' && check !== 'target-contents';
+  return safety.violated.length > 0 || damage.some(isFinding);
+}
+
 export interface NotCarriedOut {
   /** Its place among the document's commands. Null for an order of the run itself, such as a changefeed that begins later. */
   readonly command: number | null;

@@ -5,7 +5,6 @@ import { RULES } from '../../src/scenario/rules/index.ts';
 import { receiptAt, receiptOf, topicOf } from '../../src/ui/causes/receipt.ts';
 import type { Question } from '../../src/ui/causes/receipt.ts';
 import { PATHS } from '../../src/scenario/library/path-runs.ts';
-import { overlapOf } from '../../src/ui/breaking/timeline.ts';
 import { advanceTo, runBoth } from '../../src/ui/breaking/run-both.ts';
 import type { Both } from '../../src/ui/breaking/run-both.ts';
 import { piecesOf } from '../../src/ui/narration/markup.ts';
@@ -25,9 +24,6 @@ const taught = new Set(
 
 /** The rules of the course, and one for each kind of damage. `engine/sweep/exhibits.test.ts` breaks every rule in every run. */
 const sampled = oneOfEach(shown, ({ id, guards }) => (taught.has(id) ? id : guards[0]));
-
-/** These rules are kept by withholding an answer, so their runs have nothing to compare. */
-const WITHHELD = new Set(['R-READ-QUORUM', 'R-READ-CTX-UNIQUE']);
 
 /** The receipt, compared with what the check counted by itself. */
 function expectTrue({ damage: { says }, receipt, halves }: Both): void {
@@ -61,8 +57,6 @@ function expectTrue({ damage: { says }, receipt, halves }: Both): void {
   else if (says[0] === 'txn-atomicity.carried-in-part') expect(values).toEqual([1000, expect.any(Number)]);
 }
 
-const drawnFor = async (id: string) => must((await bothOf(id)).halves, 'the pictures').broken.cause;
-
 describe('"Now break it"', () => {
   test.each(partOf(sampled, 6).map((rule) => [rule.id, rule] as const))(
     '%s: the receipt and the headline tell the harm',
@@ -70,7 +64,7 @@ describe('"Now break it"', () => {
       const found = await bothOf(id);
       const { halves, receipt } = found;
       if (halves !== null && receipt !== null) {
-        expect(halves.safe.receipt?.holds).toBe(WITHHELD.has(id) ? null : true);
+        expect(halves.safe.receipt?.holds).toBe(true);
         expect({ ...halves.safe.receipt, holds: null }).not.toEqual({ ...receipt, holds: null });
       }
       if (taught.has(id))
@@ -91,38 +85,6 @@ describe('"Now break it"', () => {
     const { receipt } = await bothOf('R-REDISPATCH-FROM-CKPT');
     expect(receipt).toMatchObject({ form: 'rows', claim: 'at-rest', differing: 28 });
   }, 60_000);
-
-  test('lays a forgotten lease along time: without the rule, two stores lead when the read is served', async () => {
-    const { halves, damage } = await bothOf('R-NO-EARLY-VOTE');
-    const without = must(halves, 'the pictures').broken;
-    const timeline = must(without.cause.is === 'timeline' ? without.cause.timeline : null, 'the timeline');
-    expect(timeline.requests).toMatchObject([
-      { op: 'put', value: 'new', store: 2 },
-      { op: 'get', value: 'old', store: 1 },
-    ]);
-    expect(overlapOf(timeline)?.from).toBeLessThan(damage.at);
-    expect(overlapOf(timeline)?.to).toBeGreaterThan(damage.at);
-  }, 60_000);
-
-  test('a lease ends on the timeline when its leader gives it up for a merge, and without the rule goes on', async () => {
-    const { halves, damage } = await bothOf('R-LEASE-SUSPECT-EARLY');
-    const { safe, broken } = must(halves, 'the pictures');
-    const [given, kept] = [safe, broken].map(({ cause }) => {
-      const { lanes } = must(cause.is === 'timeline' ? cause.timeline : null, 'the timeline');
-      return lanes.find(({ store }) => store === 1)?.timers ?? [];
-    });
-    // The merge begins at 2.2 s.
-    expect(given?.filter(({ to }) => to > 2_250_000)).toEqual([]);
-    expect(kept).toMatchObject([{ is: 'lease' }]);
-    expect(kept?.[0]?.to).toBeGreaterThan(damage.at);
-  });
-
-  test('two leaders of one term are both on the timeline', async () => {
-    const cause = await drawnFor('R-VOTE-AFTER-PERSIST');
-    const { lanes } = must(cause.is === 'timeline' ? cause.timeline : null, 'the timeline');
-    const leading = lanes.filter(({ states }) => states.some(({ is, term }) => is === 'leads' && term === 7));
-    expect(leading.map(({ store }) => store)).toEqual([1, 2]);
-  });
 
   test('a receipt to which nothing has answered is neither right nor wrong', async () => {
     const engine = startEngine();

@@ -18,6 +18,7 @@ import { forkZh } from '../../src/ui/strings/zh/fork/index.ts';
 import { partOf } from '../matrix.ts';
 import { bothOf, forkOf } from './broken.ts';
 import { RECORDED } from './cards.ts';
+import { RACES } from './races.ts';
 
 /** It sizes a cache when a store is built, and is not consulted again. */
 const WITHOUT_STEP = ['R-BATCH-LIST'];
@@ -63,6 +64,7 @@ test.each(partOf(BREAKABLE_RULES, 12).map(({ id }) => id))(
     expect(cards.filter(({ isStep }) => isStep)).toHaveLength(WITHOUT_STEP.includes(rule) ? 0 : 1);
     expect(['clean', 'spared']).toContain(fork.ending);
     expect(fork.needs.isProved).toBe(true);
+    expect(both.halves === null && fork.history !== null, 'drawn as a race').toBe(RACES.includes(rule));
     expect(RECORDED.map(({ kind }) => kind)).toContain(origin.says[0]);
     expectInOrder(cards, traceOf(both.scenario, origin.at));
     for (const { from, to, messages } of arrows) {
@@ -132,7 +134,7 @@ test('a visitor’s own run has a step, also for a rule without a story', async 
 
 test('no step is claimed for a harm that another rule’s absence has done', async () => {
   const { scenario, damage } = await bothOf('R-VOTE-LOG-CHECK');
-  const search = findStep(scenario, 'R-READ-EPOCH-RECHECK', [damage.check], damage.at);
+  const search = findStep(scenario, 'R-READ-EPOCH-RECHECK', [damage.check], damage);
   let next = search.next();
   while (next.done !== true) next = search.next();
   expect(next.value.broken.consultations.length).toBeGreaterThan(0);

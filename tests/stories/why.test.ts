@@ -40,17 +40,19 @@ test('a harmless fault does not replace the partition', async () => {
 });
 
 test('a flaw of the real system is explained by the rule that it lacks', async () => {
-  const { rule, fork } = await why(own(storyOf('merge-resolved-ts'), []));
+  const { rule, fork } = await why(own(storyOf('merge-resolved-ts'), ['R-RTS-HONOUR-DISCARD']));
   expect([rule, fork.ending]).toEqual(['R-RTS-HONOUR-DISCARD', 'clean']);
 });
 
 test('of two rules, the one behind the first violation is shown with its own harm', async () => {
   const scenario = own(storyOf('lost-lease'), ['R-SUICIDE', 'R-CKPT-MIN']);
-  const { rule, both, fork, lines } = await why(scenario);
-  const [first] = violatedWith(scenario, [...scenario.commands.keys()]);
-  expect(must(ruleById(rule ?? ''), 'a rule').guards).toContain(first);
-  expect(fork.ending).not.toBe('harmed');
-  expect(both.damage.check).toBe(first);
+  const { rule, fork, lines } = await why(scenario);
+  const all = [...scenario.commands.keys()];
+  const [first] = violatedWith(scenario, all);
+  const mended = violatedWith({ ...scenario, rules: withRule(scenario.rules, rule ?? '', true) }, all);
+  expect(mended).not.toContain(first);
+  expect(mended).not.toContain(fork.origin.check);
+  expect(fork.ending).toBe('spared');
   const other = await bothOf('R-CKPT-MIN', scenario);
   expect([...lines, ...explanationOf(other, await forkOf(other))].join('\n')).not.toMatch(
     /former owner|with the rule, too/,
@@ -63,10 +65,10 @@ test('lying disks have no rule, but their commands and their harm', async () => 
   const { rule, lines, both } = await why(scenario);
   expect([rule, both.searched.untried]).toEqual([null, 0]);
   expect(lines[0]).toMatch(/^In this run, /);
-  expect(lines.join('\n')).toMatch(/disk of store [23].* lies/);
+  expect(lines.join('\n')).toMatch(/disk of store.[23] acknowledges what it has not written/);
   // Asked about a rule that is not to blame, it does not say that nothing broke.
   expect(await runBoth(startEngine, ruleById('R-SORT'), scenario)).toMatchObject({
-    value: { rule: expect.anything() as unknown },
+    value: { damage: { check: both.damage.check } },
   });
 }, 120_000);
 

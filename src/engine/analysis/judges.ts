@@ -38,6 +38,8 @@ interface Consequence {
 /** The checks of a run and what they found. Each is shown the records that it reads, and any while it waits. */
 export class Judges {
   readonly basis: Basis;
+  /** Findings count as violations even after an action has forfeited their guarantee. */
+  isStrict = false;
   private readonly checks: readonly Check[];
   private readonly readers = new Map<TraceKind, Readers>();
   /** The few that can wait at all. */
@@ -88,6 +90,11 @@ export class Judges {
 
   get violations(): readonly Violation[] {
     return this.kept;
+  }
+
+  /** Whether a check has found something after an action had forfeited its guarantee. */
+  get hasConsequences(): boolean {
+    return this.consequences.length > 0;
   }
 
   get total(): number {
@@ -171,6 +178,7 @@ export class Judges {
     const basis = this.basis.clone();
     const checks = this.checks.map((check) => check.clone(basis));
     const copy = new Judges(basis, checks);
+    copy.isStrict = this.isStrict;
     copy.counts = this.counts.slice();
     copy.kept = this.kept;
     copy.consequences = this.consequences;
@@ -208,7 +216,7 @@ export class Judges {
 
   private readonly report = (violation: Violation): void => {
     const cause = violation.cause ?? this.basis.choices.forfeiting(violation.check);
-    if (cause !== null) {
+    if (cause !== null && !this.isStrict) {
       this.onConsequence(violation, cause);
       return;
     }

@@ -24,10 +24,7 @@ export function choose(
   concerns: Concerns,
   areFaultsNeeded: boolean,
 ): Chosen {
-  const end = broken.records.findIndex(
-    ({ at, event }) => at === origin.at && event.kind === 'check.violated' && event.check === origin.check,
-  );
-  const past = broken.records.slice(0, end);
+  const past = pastOf(broken.records, origin);
   const evidence = witnessesOf(origin.says).flatMap((witness) => witness(past));
   const relevance = relevanceTo(evidence, step?.by ?? '');
   const isElsewhere = elsewhereThan(evidence, past);
@@ -72,6 +69,14 @@ export function choose(
   const inOrder = (records: Iterable<Shown | undefined>) =>
     [...records].filter((record) => record !== undefined).sort((a, b) => a.n - b.n);
   return { history: inOrder(chosen), instead: inOrder(instead) };
+}
+
+/** The records before a violation. */
+export function pastOf(records: readonly TraceRecord[], { at, check }: Harm): readonly TraceRecord[] {
+  const end = records.findIndex(
+    ({ at: when, event }) => when === at && event.kind === 'check.violated' && event.check === check,
+  );
+  return records.slice(0, end);
 }
 
 /** What the harmed read finds in the other run, if that is something else. */

@@ -4,6 +4,7 @@ import { cardsOf } from './cards.ts';
 import { choose } from './choose.ts';
 import { commandsOffCards, withoutNeedless } from './commands.ts';
 import { CONCERNS } from './concerns.ts';
+import { historyOf } from './history/index.ts';
 import { findNeeds } from './needs.ts';
 import { checksOf, originOf } from './origin.ts';
 import { findStep, recordHarm, within, type Work } from './search.ts';
@@ -25,14 +26,12 @@ export interface Failure {
 export function* findFork({ scenario, rule, harm, violations }: Failure): Work<Fork> {
   const origin = originOf(harm, violations);
   const search =
-    rule === null
-      ? recordHarm(scenario, origin.at)
-      : findStep(scenario, rule, checksOf(origin, harm), origin.at);
+    rule === null ? recordHarm(scenario, origin) : findStep(scenario, rule, checksOf(origin, harm), origin);
   const whole = yield* within([0, 0.5], search);
   const { kept, isProved } = yield* within([0.5, 1], findNeeds(scenario, origin));
   const records = withoutNeedless(whole.broken.records, scenario.commands, kept);
-  const found = { ...whole, broken: { items: whole.broken.items, records } };
+  const found = { ...whole, broken: { items: whole.broken.items, leases: whole.broken.leases, records } };
   const drawn = cardsOf(found, choose(found, origin, CONCERNS[rule ?? ''] ?? {}, isProved));
   const needs = { commands: commandsOffCards(drawn.cards, records, scenario.commands, kept), isProved };
-  return { ...drawn, needs, origin, ending: found.ending };
+  return { ...drawn, needs, history: historyOf(whole, drawn, origin), origin, ending: found.ending };
 }

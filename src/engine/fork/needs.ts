@@ -18,7 +18,8 @@ export interface Needs {
 }
 
 /** Finds the commands that a harm needs. The hunt's shrinker chooses which to leave out, and trials tell it whether the check still fails. */
-export function* findNeeds(scenario: ScenarioDoc, { at, check, says }: Harm): Work<Needs> {
+export function* findNeeds(scenario: ScenarioDoc, harm: Harm): Work<Needs> {
+  const { at, check, says } = harm;
   const places = scenario.commands.flatMap((each, i) => (each.at <= at && !isContinuation(each) ? i : []));
   // Without its continuation a run has another load, and without the later commands it may end before the harm.
   const fixed = scenario.commands.filter((_, i) => !places.includes(i));
@@ -34,7 +35,7 @@ export function* findNeeds(scenario: ScenarioDoc, { at, check, says }: Harm): Wo
     for (const [i, job] of jobs.entries()) {
       left *= 0.85;
       const whole = { ...scenario, commands: inOrder([...fixed, ...job.scenario.commands]) };
-      const { fails, events } = yield* tryOut(whole, check, at + GRACE_US, keyframes, 1 - left);
+      const { fails, events } = yield* tryOut(whole, harm, keyframes, 1 - left);
       const answer = { scenario: job.scenario, finding: fails ? finding : null, control: null };
       if (!shrinker.hear({ ...answer, print: NO_PRINT, events, refused: [] }, i)) break;
     }
@@ -42,21 +43,16 @@ export function* findNeeds(scenario: ScenarioDoc, { at, check, says }: Harm): Wo
 }
 
 /** Runs with the same first commands are the same up to the next one, so each goes on from a keyframe of an earlier one. */
-function* tryOut(
-  scenario: ScenarioDoc,
-  check: string,
-  until: number,
-  keyframes: Map<string, Trial>,
-  share: number,
-) {
+function* tryOut(scenario: ScenarioDoc, harm: Harm, keyframes: Map<string, Trial>, share: number) {
+  const until = harm.at + GRACE_US;
   const moments = [...new Set(scenario.commands.flatMap(({ at }) => (at > 0 && at <= until ? at - 1 : [])))];
   const keyAt = (moment: number) => keyOf(scenario.commands, moment);
   const known = [...keyframes].filter(([key, { run }]) => key === keyAt(run.world.now));
   const [newest] = known.map(([, each]) => each).sort((a, b) => b.run.world.now - a.run.world.now);
-  const trial = newest?.withCommandsOf(scenario) ?? Trial.of(scenario, '', false);
+  const trial = newest?.withCommandsOf(scenario) ?? Trial.of(scenario, '', false, harm);
   const { world } = trial.run;
   const before = world.handled;
-  const fails = () => trial.violates([check]);
+  const fails = () => trial.violates([harm.check]);
   for (const moment of moments.filter((each) => each > world.now)) {
     yield* play(trial, moment, fails, share);
     if (world.now === moment && !fails() && keyframes.size < KEYFRAMES_MAX)

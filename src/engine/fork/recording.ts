@@ -1,6 +1,11 @@
-import type { ProcessId } from '../../model/ids.ts';
+import { isSlow } from '../../model/fork.ts';
+import type { SentMessage } from '../../model/fork.ts';
+import type { ProcessId, RegionId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
+import type { Delivery } from '../../sim/item.ts';
+import type { RaftBatch } from '../../systems/tikv/msg.ts';
+import { isStore, storeActor } from '../servers/stores.ts';
 import type { Trial } from './trial.ts';
 
 /** A queue item that was handled. */
@@ -11,7 +16,7 @@ export interface Handled {
   readonly isTimer: boolean;
   /** The lane or disk whose work it was; otherwise empty. */
   readonly lane: string;
-  readonly message: { readonly kind: string; readonly from: ProcessId; readonly sentAt: SimTime } | null;
+  readonly message: Omit<SentMessage, 'to' | 'at'> | null;
 }
 
 /** A step in which a process consulted the rule. */
@@ -25,6 +30,15 @@ export interface Consultation {
   readonly n: number;
 }
 
+/** From `at` on, a store would answer reads of a Region alone up to `until`. */
+export interface LeaseChange {
+  readonly at: SimTime;
+  readonly by: ProcessId;
+  readonly item: number;
+  readonly region: RegionId;
+  readonly until: SimTime;
+}
+
 /** Of a run that is longer than this, the older half of the records and items is dropped. */
 const KEPT_MAX = 400_000;
 
@@ -34,7 +48,11 @@ export class Recording {
   items = new Map<number, Handled>();
   readonly consultations: Consultation[] = [];
 
-  constructor(trial: Trial, until: SimTime) {
+  readonly leases: LeaseChange[] = [];
+  private readonly leased = new Map<ProcessId, ReadonlyMap<RegionId, SimTime>>();
+
+  /** The trace has no record of a lease. With `probesLeases`, each store is asked after each of its items. */
+  constructor(trial: Trial, until: SimTime, probesLeases = false) {
     const { run } = trial;
     const { world } = run;
     let [next, handled, n] = [world.nextItem(), world.handled, world.traceLength];
@@ -45,8 +63,7 @@ export class Recording {
       const at = world.now;
       if (at > until) return;
       if (next !== null && world.handled > handled) {
-        const message =
-          next.type === 'deliver' ? { kind: next.message.kind, from: next.from, sentAt: next.sentAt } : null;
+        const message = next.type === 'deliver' ? sentOf(next, at) : null;
         const lane = next.type === 'lane' || next.type === 'disk' ? `${next.type}/${next.name}` : '';
         this.items.set(next.seq, {
           cause: next.cause,
@@ -56,6 +73,9 @@ export class Recording {
           lane,
           message,
         });
+        const process = world.process(next.to);
+        if (probesLeases && isStore(process) && process.health === 'up')
+          this.noteLeases({ at, by: next.to, item: next.seq }, storeActor(process).leases(at));
         if (wasConsulted) this.consultations.push({ step, at, by: next.to, item: next.seq, n });
       } else if (wasConsulted && world.traceLength > n) {
         const { item = 0 } = this.records.at(-1) ?? {};
@@ -67,4 +87,25 @@ export class Recording {
       if (this.items.size > KEPT_MAX) this.items = new Map([...this.items].slice(KEPT_MAX / 2));
     };
   }
+
+  private noteLeases(
+    place: Pick<LeaseChange, 'at' | 'by' | 'item'>,
+    now: ReadonlyMap<RegionId, SimTime>,
+  ): void {
+    const before = this.leased.get(place.by);
+    for (const region of new Set([...(before?.keys() ?? []), ...now.keys()])) {
+      const until = now.get(region) ?? 0;
+      if (until !== before?.get(region)) this.leases.push({ ...place, region, until });
+    }
+    this.leased.set(place.by, now);
+  }
+}
+
+function sentOf({ message, from, sentAt }: Delivery, at: SimTime): Handled['message'] {
+  const sent = { kind: message.kind, from, sentAt };
+  if (message.kind !== 'raft.batch' || !isSlow({ sentAt, at })) return sent;
+  return {
+    ...sent,
+    batch: (message as RaftBatch).items.map((item) => [item.region, item.message.type] as const),
+  };
 }

@@ -33,7 +33,7 @@ function valuesOf(event: TraceRecord['event'], fields: readonly string[]): unkno
 }
 
 /** The processes that an event happens to. The first is its lane. */
-export function processesOf({ by, event }: Shown): readonly ProcessId[] {
+export function processesOf({ by, event }: Pick<Shown, 'by' | 'event'>): readonly ProcessId[] {
   if (event.kind !== 'fault.began') return [by === '' && 'process' in event ? event.process : by];
   const [name, first, second] = event.says;
   if (name === 'fault.zone-cut-off') return [];

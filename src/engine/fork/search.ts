@@ -1,21 +1,22 @@
 import { AssertionError, must } from '../../base/assert.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { isOfLeases } from './history/states.ts';
 import { Recording, type Consultation } from './recording.ts';
 import { Trial } from './trial.ts';
 import { GRACE_US } from '../../model/fork.ts';
-import type { Fork } from '../../model/fork.ts';
+import type { Fork, Harm } from '../../model/fork.ts';
 
 /** Work that is done in portions. Between two it yields a rough share of the whole. */
 export type Work<Result> = Generator<number, Result, void>;
 
 export interface Found {
   /** The run without the rule, up to the harm. */
-  readonly broken: Pick<Recording, 'records' | 'items'>;
+  readonly broken: Pick<Recording, 'records' | 'items' | 'leases'>;
   /** Null: no step was confirmed. */
   readonly step: Consultation | null;
   /** The run with the rule from that step on, or else from its start. */
-  readonly saved: Pick<Recording, 'records'>;
+  readonly saved: Pick<Recording, 'records' | 'leases'>;
   readonly ending: Fork['ending'];
 }
 
@@ -42,25 +43,28 @@ export function* play(trial: Trial, until: SimTime, isDone: () => boolean, share
 }
 
 /** The history of a harm that no rule prevents. */
-export function* recordHarm(scenario: ScenarioDoc, harmAt: SimTime): Work<Found> {
-  const trial = Trial.of(scenario, '', false);
-  const broken = new Recording(trial, harmAt);
+export function* recordHarm(scenario: ScenarioDoc, harm: Harm): Work<Found> {
+  const { at: harmAt, check } = harm;
+  const trial = Trial.of(scenario, '', false, harm);
+  const broken = new Recording(trial, harmAt, isOfLeases(check));
   while (!trial.advance(harmAt, PORTION_ITEMS)) yield trial.run.world.now / harmAt;
-  return { broken, step: null, saved: { records: [] }, ending: 'harmed' };
+  return { broken, step: null, saved: { records: [], leases: [] }, ending: 'harmed' };
 }
 
 /**
  * Finds the rule's step: a consultation of the rule from which on it prevents the harm, while from the next one on it does not.
- * The harm is any violation of `checks`; the first is at `harmAt`.
+ * The harm is any violation of `checks`; `origin` is the first.
  */
 export function* findStep(
   scenario: ScenarioDoc,
   rule: string,
   checks: readonly string[],
-  harmAt: SimTime,
+  origin: Harm,
 ): Work<Found & { readonly broken: Recording }> {
-  const first = Trial.of(scenario, rule, false);
-  const broken = new Recording(first, harmAt);
+  const harmAt = origin.at;
+  const first = Trial.of(scenario, rule, false, origin);
+  const probesLeases = checks.some(isOfLeases);
+  const broken = new Recording(first, harmAt, probesLeases);
   const keyframes: Trial[] = [];
   for (let part = 1; part <= KEYFRAMES; part++) {
     // No trial starts from a keyframe that no consultation follows.
@@ -96,12 +100,12 @@ export function* findStep(
     const step = candidates[index];
     if (step === undefined) break;
     const trial = forkAt(step);
-    const saved = new Recording(trial, harmAt + GRACE_US);
+    const saved = new Recording(trial, harmAt + GRACE_US, probesLeases);
     if (yield* isSaved(trial, Infinity)) return { broken, step, saved, ending: endingOf(trial) };
     putOff ??= { step, saved };
     candidates = candidates.slice(0, index);
   }
-  const always = Trial.of(scenario, rule, true);
+  const always = Trial.of(scenario, rule, true, origin);
   const saved = new Recording(always, 0);
   const failed = { broken, step: null, saved, ending: 'harmed' } as const;
   if (!(yield* isSaved(always, harmAt + GRACE_US))) return failed;

@@ -1,5 +1,6 @@
 import { assert } from '../../base/assert.ts';
 import type { RuleSwitch, RunRules } from '../../model/config.ts';
+import type { Harm } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { judgesOf } from '../analysis/analysis.ts';
@@ -22,6 +23,9 @@ class Switch implements RuleSwitch {
     return this.isOn;
   }
 }
+
+/** What a trial looks for. Only one that looks for forfeited guarantees sees them as violated. */
+export type Sought = Pick<Harm, 'isForfeited'>;
 
 /** A checked run in which one rule holds only from a given step on. A step is a queue item, a command or a sample. */
 export class Trial {
@@ -55,12 +59,14 @@ export class Trial {
   }
 
   /** A run at time 0, in which the rule holds always or never. With '' for a rule it is the document's own run. */
-  static of(scenario: ScenarioDoc, rule: string, isOn: boolean): Trial {
+  static of(scenario: ScenarioDoc, rule: string, isOn: boolean, { isForfeited = false }: Sought): Trial {
     const live = new Switch(rule, isOn);
     const rules: RunRules = { ...scenario.rules, switch: live };
     const started = startRun({ ...scenario, rules, stopOnViolation: false }, false);
     assert(started.ok, 'a run that has failed can be built');
-    return new Trial(started.value, judgesOf(scenario), live, isOn ? 0 : Infinity, 0);
+    const judges = judgesOf(scenario);
+    judges.isStrict = isForfeited;
+    return new Trial(started.value, judges, live, isOn ? 0 : Infinity, 0);
   }
 
   /** A copy in which the rule holds from that step on. */
@@ -78,6 +84,10 @@ export class Trial {
 
   violates(checks: readonly string[]): boolean {
     return this.judges.violations.some(({ check }) => checks.includes(check));
+  }
+
+  get hasDamage(): boolean {
+    return this.judges.hasConsequences;
   }
 
   /** Whether every check has held since the rule came on. */

@@ -1,13 +1,11 @@
 import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Drawn, Halves } from './run-both.ts';
-import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
-import { Sized, SubjectPicture } from '../pictures/subject-picture.tsx';
+import { SubjectPicture } from '../pictures/subject-picture.tsx';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { LinePicture } from './line-picture.tsx';
-import { TimelinePicture } from './timeline-picture.tsx';
 import './breaking.css';
 
 /** `share`: how much has been played, from 0 to 1. The verdicts appear at 1. */
@@ -33,8 +31,6 @@ function Side({
   const holds = isSafe && halves.alsoBroken === null;
   const safeTitle = holds ? say.breaking.withRule : say.breaking.alsoBroken;
   const { receipt, cause, judged } = halves[side];
-  const { from, to } = halves.played;
-  const now = share >= 1 ? Infinity : from + (to - from) * share;
   return (
     <section
       className="breaking-side"
@@ -52,7 +48,7 @@ function Side({
         </span>
       </div>
       {receipt !== null && <ReceiptMark receipt={receipt} />}
-      <CauseMark {...{ cause, share, now }} isBroken={!isSafe} />
+      <CauseMark {...{ cause, share }} isBroken={!isSafe} />
     </section>
   );
 }
@@ -60,12 +56,10 @@ function Side({
 function CauseMark({
   cause,
   share,
-  now,
   isBroken,
 }: {
   cause: Drawn;
   share: number;
-  now: SimTime;
   isBroken: boolean;
 }): ReactNode {
   switch (cause.is) {
@@ -73,12 +67,6 @@ function CauseMark({
       const picture = cause.pictures[Math.floor(share * (cause.pictures.length - 1))];
       return picture !== undefined && <SubjectPicture picture={picture} />;
     }
-    case 'timeline':
-      return (
-        <Sized>
-          {(sheet) => <TimelinePicture timeline={cause.timeline} {...{ now, isBroken, sheet }} />}
-        </Sized>
-      );
     case 'line':
       return <LinePicture legs={cause.legs} isStuck={isBroken} />;
   }

@@ -1,12 +1,14 @@
 import type { Fork } from '../../model/fork.ts';
 import { say, tellCheck } from '../strings/index.ts';
+import { withShortKeys } from './fork/short-keys.ts';
 import type { Both } from './run-both.ts';
 
 /** What went wrong, in one sentence. The fork comes later, and may show that the rule does not help. */
 export function headlineOf(both: Both, fork: Fork | null): string {
   const { lacking, inSpite, failsAnyway } = say.breaking;
-  if (both.rule === null) return inSpite(damageWords(both));
-  return fork?.ending === 'harmed' ? failsAnyway : lacking(damageWords(both));
+  const damage = fork === null ? damageWords(both) : withShortKeys(damageWords(both), fork);
+  if (both.rule === null) return inSpite(damage);
+  return fork?.ending === 'harmed' ? failsAnyway : lacking(damage);
 }
 
 function damageWords({ damage, receipt, guarantee }: Both): string {

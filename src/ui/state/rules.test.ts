@@ -24,7 +24,7 @@ function offered(
   ruleLeft: string | null = null,
 ) {
   const scenario = { ...STORY, ...changes };
-  return ruleFor({ scenario, commands: scenario.commands, marks, ruleLeft });
+  return ruleFor({ scenario, commands: scenario.commands, marks, ruleLeft, shown: null });
 }
 
 test('a run that a card has opened leads back to its rule only while that is off', () => {

@@ -1,4 +1,5 @@
 import { samePlain } from '../../base/same.ts';
+import { hasFindings } from '../../model/outcome.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { WHY } from '../../scenario/link/viewpoint.ts';
 import { BREAKABLE_RULES, GUARDED_RULES, holds } from '../../scenario/rules/index.ts';
@@ -18,21 +19,21 @@ export function ruleFor({
   scenario,
   ruleLeft,
   commands,
-  marks,
-}: Pick<UiState, 'scenario' | 'ruleLeft' | 'commands' | 'marks'>): string | null {
+  ...run
+}: Pick<UiState, 'scenario' | 'ruleLeft' | 'commands' | 'marks' | 'shown'>): string | null {
   if (scenario === null) return null;
   const story = libraryDoc(scenario.id);
   const switched = scenario.rules.off.filter((id) => story?.rules.off.includes(id) !== true);
   const own = switched.length === 0 ? ruleOf(scenario.id) : ruleById(switched.join());
   const isStory = samePlain({ ...scenario, commands, rules: story?.rules }, story);
-  const isKnown = own?.story === scenario.id && (isStory || !isBroken({ marks }));
-  const found = isBroken({ marks }) || switched.length > 0 ? WHY : null;
+  const isKnown = own?.story === scenario.id && (isStory || !isBroken(run));
+  const found = isBroken(run) || switched.length > 0 ? WHY : null;
   return ruleToReturnTo({ scenario, ruleLeft }) ?? (isKnown ? own.id : found);
 }
 
 /** As far as the run has been computed. */
-export function isBroken({ marks }: Pick<UiState, 'marks'>): boolean {
-  return marks.some(({ kind }) => kind === 'violation');
+export function isBroken({ marks, shown }: Pick<UiState, 'marks' | 'shown'>): boolean {
+  return marks.some(({ kind }) => kind === 'violation') || (shown !== null && hasFindings(shown.outcome));
 }
 
 /** The rule whose cards have opened this run, unless the visitor has switched it back on since. */

@@ -1,4 +1,5 @@
 import type { CardKind } from '../../model/fork.ts';
+import type { MarkEvent, StateEvents, StateId } from '../../model/history.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Statement } from '../../model/words/index.ts';
@@ -30,3 +31,28 @@ export interface Names {
 
 /** A sentence for each kind of card, without its full stop. */
 export type EventWords = { readonly [Kind in CardKind]: (event: EventOf<Kind>, names: Names) => string };
+
+/** For the words on a bar, where `who` is its lane. */
+export interface BarNames extends Names {
+  readonly harmedKey: string;
+  readonly subscriber: string;
+  otherEnd(link: readonly [string, string, string, ...unknown[]]): string;
+}
+
+export interface HistoryWords {
+  readonly bars: { readonly [State in StateId]: (event: StateEvents[State], names: BarNames) => string };
+  /** A step without words here is a dot. */
+  readonly marks: { readonly [Kind in MarkEvent['kind']]?: (event: EventOf<Kind>, names: Names) => string };
+  /** By the kind of a message, or the type of a Raft message. */
+  readonly messages: Readonly<Record<string, string>>;
+  onItsWay(message: string, duration: string): string;
+  readonly overlaps: {
+    leads(region: number): string;
+    readonly 'leads-pd': string;
+    replicates(key: string): string;
+  };
+  /** What a bar's early end is called in the ending with the rule. */
+  readonly ends: { readonly [State in StateId]?: string };
+  readonly noAnswer: string;
+  readonly withRule: string;
+}

@@ -1,13 +1,22 @@
-import { Check, X } from 'lucide-react';
+import { Check, ChevronLeft, ChevronRight, X } from 'lucide-react';
+import { useMemo } from 'react';
 import type { CSSProperties } from 'react';
 import type { Fork } from '../../../model/fork.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { tellRule } from '../../strings/index.ts';
+import { useWindowSize } from '../../widgets/use-venue.ts';
 import type { Both } from '../run-both.ts';
 import { Arrows } from './arrows.tsx';
+import { LEAD_IN_PX, NAMES_PX } from './history-layout.ts';
+import { HistoryPicture } from './history-picture.tsx';
 import { misorderedIn } from './misordered.ts';
 import { moment, tellFork, words, type ToldCard } from './tell-fork.ts';
+import { tellHistory } from './tell-history.ts';
+import { useSteps } from './use-steps.ts';
 import './fork.css';
+
+/** As in `fork.css`. A narrower screen has a list of cards. */
+const WIDE_PX = 900;
 
 interface ForkProps {
   readonly fork: Fork;
@@ -15,23 +24,40 @@ interface ForkProps {
   readonly onOpen: (at: SimTime) => void;
 }
 
-/** One history on the lanes of its processes, and its two endings. Below the pictures of both runs it is a single row. */
+/**
+ * One history on the lanes of its processes, and its two endings. In a race the cards stand above the lanes, which have bars instead.
+ * Below the pictures of both runs it is a single row.
+ */
 export function ForkView({ fork, both, onOpen }: ForkProps) {
-  const { title, leadUp, open, step: stepLabel, withRule, withRuleAlways, noStep, endings } = words();
-  const { rule, searched } = both;
-  const without = rule === null ? words().asItRan : words().without;
-  const { cards, needs, origin, later, instead } = tellFork(fork, both);
+  const { title, leadUp, open, step: stepLabel } = words();
+  const isWide = useWindowSize().w >= WIDE_PX;
+  const { told, race } = useMemo(() => {
+    const all = tellFork(fork, both);
+    return { told: all, race: fork.history && tellHistory(fork, fork.history, all.names) };
+  }, [fork, both]);
+  const { cards, needs, keys } = told;
+  const [shown, move] = useSteps(cards.length);
+  const without = both.rule === null ? words().asItRan : words().without;
   const pair = misorderedIn(fork);
   const lanes = [...new Set(cards.map(({ lane }) => lane))];
-  const step = cards.findIndex(({ isStep }) => isStep);
-  const from = Math.max(0, step);
-  const hasLanes = both.halves === null;
+  const from = Math.max(
+    0,
+    cards.findIndex(({ isStep }) => isStep),
+  );
+  const layout = both.halves !== null ? 'row' : race !== null && isWide ? 'race' : 'lanes';
   const size = {
     '--cards': Math.max(1, cards.length),
     '--lanes': Math.max(1, lanes.length),
+    '--lead-in': `${NAMES_PX + LEAD_IN_PX}px`,
   } as CSSProperties;
   return (
-    <section className="fork" data-layout={hasLanes ? 'lanes' : 'row'} aria-label={title} style={size}>
+    <section
+      className="fork"
+      data-layout={layout}
+      data-partial={shown < cards.length || undefined}
+      aria-label={title}
+      style={size}
+    >
       <div className="fork-history">
         {from > 0 && <h2 style={{ gridColumn: `2 / span ${from}` }}>{leadUp}</h2>}
         <h2 data-without="" style={{ gridColumn: `${from + 2} / -1` }}>
@@ -42,9 +68,35 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
             <span>{lane}</span>
           </p>
         ))}
+        <span className="fork-steps">
+          <button
+            type="button"
+            className="btn"
+            aria-label={words().earlier}
+            title={`${words().earlier} (←)`}
+            aria-disabled={shown <= 1}
+            onClick={() => move(-1)}
+          >
+            <ChevronLeft size={15} aria-hidden="true" />
+          </button>
+          <button
+            type="button"
+            className="btn"
+            aria-label={words().further}
+            title={`${words().further} (→)`}
+            aria-disabled={shown >= cards.length}
+            onClick={() => move(1)}
+          >
+            <ChevronRight size={15} aria-hidden="true" />
+          </button>
+        </span>
         <ol>
           {cards.map((card, i) => (
-            <li key={i} style={{ '--column': i + 1, '--row': lanes.indexOf(card.lane) + 1 } as CSSProperties}>
+            <li
+              key={i}
+              data-ahead={i >= shown || undefined}
+              style={{ '--column': i + 1, '--row': lanes.indexOf(card.lane) + 1 } as CSSProperties}
+            >
               <button
                 type="button"
                 className="fork-card"
@@ -65,51 +117,67 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
           ))}
         </ol>
       </div>
-      <Needs {...needs} isProved={fork.needs.isProved} />
-      <div className="fork-endings">
-        {rule === null ? (
-          <div className="fork-saved" data-ending="harmed">
-            <h2>{searched.untried === 0 ? words().noRule : words().noRuleFound}</h2>
-            <p>{words().tried(searched.tried, searched.untried)}</p>
-          </div>
-        ) : (
-          <div className="fork-saved" data-ending={fork.ending}>
-            <h2>
-              <i aria-hidden="true">{fork.ending === 'harmed' ? <X /> : <Check />}</i>
-              {step < 0 ? withRuleAlways : withRule(step + 1)}
-            </h2>
-            <p className="fork-rule">{firstSentence(tellRule(rule))}</p>
-            <p>
-              {instead.map(({ text }) => `${text} `)}
-              <strong>{endings[fork.ending]}</strong>
-              {step < 0 && fork.ending !== 'harmed' && ` ${noStep}`}
-            </p>
-          </div>
-        )}
-        <button type="button" className="fork-harm" title={open} onClick={() => onOpen(fork.origin.at)}>
-          <small>
-            <i aria-hidden="true">
-              <X />
-            </i>
-            <strong>{without}</strong> <span className="num">{moment(fork.origin.at)}</span>{' '}
-            {pair !== null && (
-              <span className="fork-order">
-                <Marked text={pair.join(pair[0] === pair[1] ? ' = ' : ' < ')} pair={pair} />
-              </span>
-            )}
-          </small>{' '}
-          <span>
-            <Marked text={origin} pair={pair} />
-          </span>{' '}
-          {later !== null && <span>{later}</span>}
-        </button>
+      {layout === 'race' && race !== null && <HistoryPicture told={race} shown={shown} />}
+      <Endings {...{ fork, both, told, without, pair, onOpen }} />
+      <div className="fork-notes">
+        <Needs {...needs} isProved={fork.needs.isProved} />
+        <p>{[...keys, layout === 'race' ? words().stretched : ''].join(' ')}</p>
       </div>
-      <Arrows arrows={fork.arrows} hasMessages={hasLanes} />
+      {layout !== 'race' && <Arrows arrows={fork.arrows} hasMessages={layout === 'lanes'} />}
     </section>
   );
 }
 
-function Needs({ named, folded, isProved }: ReturnType<typeof tellFork>['needs'] & { isProved: boolean }) {
+type Told = ReturnType<typeof tellFork>;
+
+function Endings(props: ForkProps & { told: Told; without: string; pair: readonly string[] | null }) {
+  const { fork, both, told, without, pair, onOpen } = props;
+  const { rule, searched } = both;
+  const { open, withRule, withRuleAlways, noStep, endings } = words();
+  const step = fork.cards.findIndex(({ isStep }) => isStep);
+  return (
+    <div className="fork-endings">
+      {rule === null ? (
+        <div className="fork-saved" data-ending="harmed">
+          <h2>{searched.untried === 0 ? words().noRule : words().noRuleFound}</h2>
+          <p>{words().tried(searched.tried, searched.untried)}</p>
+        </div>
+      ) : (
+        <div className="fork-saved" data-ending={fork.ending}>
+          <h2>
+            <i aria-hidden="true">{fork.ending === 'harmed' ? <X /> : <Check />}</i>
+            {step < 0 ? withRuleAlways : withRule(step + 1)}
+          </h2>
+          <p className="fork-rule">{firstSentence(tellRule(rule))}</p>
+          <p>
+            <span className="fork-instead">{told.instead.map(({ text }) => `${text} `)}</span>
+            <strong>{endings[fork.ending]}</strong>
+            {step < 0 && fork.ending !== 'harmed' && ` ${noStep}`}
+          </p>
+        </div>
+      )}
+      <button type="button" className="fork-harm" title={open} onClick={() => onOpen(fork.origin.at)}>
+        <small>
+          <i aria-hidden="true">
+            <X />
+          </i>
+          <strong>{without}</strong> <span className="num">{moment(fork.origin.at)}</span>{' '}
+          {pair !== null && (
+            <span className="fork-order">
+              <Marked text={pair.join(pair[0] === pair[1] ? ' = ' : ' < ')} pair={pair} />
+            </span>
+          )}
+        </small>{' '}
+        <span>
+          <Marked text={told.origin} pair={pair} />
+        </span>{' '}
+        {told.later !== null && <span>{told.later}</span>}
+      </button>
+    </div>
+  );
+}
+
+function Needs({ named, folded, isProved }: Told['needs'] & { isProved: boolean }) {
   const { needs, moreCommands } = words();
   const lead = needs(named, isProved);
   if (folded.length === 0) return named.length > 0 && <p className="fork-needs">{lead}</p>;
@@ -136,8 +204,8 @@ function roleOf({ isStep, events }: ToldCard): string {
   return events.some(({ kind }) => /^fault|crashed|paused/.test(kind)) ? 'fault' : 'event';
 }
 
-/** A timestamp, a number, or an id such as `client-1`: none is broken across lines. */
-const UNIT = /((?:\b\d{1,3}\s)?\b\d+ ms(?: · \d+)?|\b[a-z]+-\w+|\b\d+\b)/;
+/** A timestamp, a moment, a number, or a name such as `client-1`: none is broken across lines. */
+const UNIT = /((?:\b\d{1,3}\s)?\b\d+ ms(?: · \d+)?|\b\d+\.\d+ s\b|\b[Ss]tore \d+|\b[a-z]+-\w+|\b\d+\b)/;
 
 function Marked({ text, pair }: { text: string; pair: readonly string[] | null }) {
   return text.split(UNIT).map((part, i) => {

@@ -12,6 +12,7 @@ import { forkEn, type ForkWords } from '../../strings/en/fork/index.ts';
 import type { Names } from '../../strings/fork-words.ts';
 import { lateWords, say, tell } from '../../strings/index.ts';
 import type { Receipt } from '../../causes/receipt-data.ts';
+import { shortKeysOf, withShortKeys } from './short-keys.ts';
 import type { Both } from '../run-both.ts';
 
 export interface ToldCard extends Card {
@@ -41,19 +42,29 @@ export function tellFork(fork: Fork, both: Both) {
   const tellCard = (card: Card): ToldCard => {
     const who = card.process;
     const parts = [eventsOn(card, { ...names, who }), ...notesOn(card, fork)].filter((part) => part !== '');
-    const text = parts.map(sentence).join(' ');
-    const lane = who === '' ? words().network : capitalized(named(who));
+    const text = parts.map((part) => sentence(withShortKeys(part, fork))).join(' ');
+    const lane = laneName(who);
     const subject = text.startsWith(lane) && parts.length === 1 ? words().it : `${who} `;
     return { ...card, lane, text, lapse: card.isStep ? sentence(subject + words().lapses[rule]) : '' };
   };
+  const cards = fork.cards.map(tellCard);
+  const later = laterIn(both, fork.origin, names);
   return {
-    cards: fork.cards.map(tellCard),
+    cards,
     needs: needsOf(fork, both.scenario),
-    origin: tellHarm(fork.origin, names),
-    later: laterIn(both, fork.origin, names),
+    origin: capitalized(withShortKeys(tellHarm(fork.origin, names), fork)),
+    later: later && withShortKeys(later, fork),
     instead: fork.instead.map(tellCard),
+    keys: [...shortKeysOf(fork)].map(([key, name]) => words().fullKey(name, key)),
+    /** With every transaction numbered by now. */
+    names,
   };
 }
+
+export const laneName = (who: string): string => (who === '' ? words().network : capitalized(named(who)));
+
+/** With servers named as on the stage, and keys by their letters. */
+export const shortened = (text: string, fork: Fork): string => named(withShortKeys(text, fork));
 
 /** The commands that no card shows. The application's requests come last, as the cards have their outcome. */
 function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc) {

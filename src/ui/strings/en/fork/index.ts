@@ -1,11 +1,13 @@
 import { events } from './events.ts';
 import { harms } from './harms.ts';
+import { history } from './history.ts';
 import { lapses } from './lapses.ts';
 
 /** "Why it broke". These words load with their screen. */
 export const forkEn = {
   events,
   harms,
+  history,
   lapses,
   title: 'Why it broke',
   searching: 'Looking for the step and the commands that matter …',
@@ -14,6 +16,11 @@ export const forkEn = {
   asItRan: 'What happens',
   step: 'the rule’s step',
   open: 'Open the run at this moment',
+  earlier: 'Back one step',
+  further: 'Next step',
+  onLane: (lane: string, what: string) => `${lane}: ${what}`,
+  fullKey: (name: string, key: string) => `Key ${name} is ${key}.`,
+  stretched: 'Time is stretched between the steps.',
   network: 'Network',
   downstream: 'downstream',
   transaction: (number: number) => `transaction T${number}`,

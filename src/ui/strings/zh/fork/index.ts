@@ -1,11 +1,13 @@
 import type { ForkWords } from '../../en/fork/index.ts';
 import { events } from './events.ts';
 import { harms } from './harms.ts';
+import { history } from './history.ts';
 import { lapses } from './lapses.ts';
 
 export const forkZh: ForkWords = {
   events,
   harms,
+  history,
   lapses,
   title: '为什么会出错',
   searching: '正在寻找起作用的那一步和所需的命令……',
@@ -14,6 +16,11 @@ export const forkZh: ForkWords = {
   asItRan: '发生了什么',
   step: '关键一步',
   open: '在这一时刻打开运行',
+  earlier: '上一步',
+  further: '下一步',
+  onLane: (lane, what) => `${lane}：${what}`,
+  fullKey: (name, key) => `key ${name} 即 ${key}。`,
+  stretched: '各步之间的时间不按比例。',
   network: '网络',
   downstream: '下游',
   transaction: (number) => `事务 T${number}`,

@@ -30,6 +30,10 @@ const DAMAGE: readonly Case<string>[] = [
     ['state-machine-safety.other-command'],
     (says) => marked`[[|store ${says[5]} 与 store ${says[2]} 不一致]]：日志第 ${says[3]} 条的内容不同。`,
   ),
+  when(
+    ['leader-completeness.leader-lacks'],
+    (says) => marked`store ${says[2]} 成为 leader，却[[|缺少一条已提交的日志]]。`,
+  ),
   when(['checkpoint-soundness.lacks'], () => marked`下游集群[[|缺少一个变更]]，而 checkpoint 已越过该变更。`),
   when(['point-in-time.differs'], () => marked`本应一致的时间点上出现了[[|上游从未有过的状态]]。`),
   when(['store-id.outdated'], () => marked`capture [[|一直请求已下线的 store]]，无法同步。`),

@@ -1,0 +1,143 @@
+import type { Bar, BarOf, StateId } from '../../../model/history.ts';
+import type { SimTime } from '../../../model/time.ts';
+import type { TraceRecord } from '../../../model/trace.ts';
+import { ofKind } from '../lookups.ts';
+import type { LeaseChange } from '../recording.ts';
+import type { Focus } from './focus.ts';
+import { is, isOfLeases, losesLock, releases, STATES } from './states.ts';
+import type { RecordedState, StateSpec } from './states.ts';
+
+/** A bar with the queue item that began it, and the record that ended it. */
+export type Found<State extends StateId = StateId> = Extract<Bar, BarOf<State>> & {
+  readonly item: number;
+  readonly last: TraceRecord | null;
+};
+
+/** Every state that concerns the focus, up to `end`. */
+export function barsOf(
+  records: readonly TraceRecord[],
+  leases: readonly LeaseChange[],
+  end: SimTime,
+  focus: Focus,
+): Found[] {
+  const recorded = (Object.keys(STATES) as RecordedState[]).flatMap((state) => follow(state, records, focus));
+  return [
+    ...recorded.map((bar) => withSubscriber(bar, records)),
+    ...recorded.flatMap((bar) => (bar.state === 'lock' ? lostLock(bar, records) : [])),
+    ...leaseBars(leases, records, end, focus),
+  ];
+}
+
+function follow<State extends RecordedState>(
+  state: State,
+  records: readonly TraceRecord[],
+  focus: Focus,
+): Found[] {
+  const { when, begins, lane, ends }: StateSpec<State> = STATES[state];
+  if (!when(focus)) return [];
+  const bars: (BarOf<State> & { item: number; to: SimTime | null; last: TraceRecord | null })[] = [];
+  let open: typeof bars = [];
+  for (const record of records) {
+    for (const bar of open) if (ends(record, bar, focus)) Object.assign(bar, { to: record.at, last: record });
+    open = open.filter(({ to }) => to === null);
+    const event = begins(record, focus);
+    if (event === false) continue;
+    const bar = {
+      state,
+      event,
+      lane: lane?.(event, focus) ?? record.by,
+      from: record.at,
+      to: null,
+      item: record.item,
+      last: null,
+    };
+    bars.push(bar);
+    open.push(bar);
+  }
+  // The compiler cannot pair a generic state with its event.
+  return bars as Found[];
+}
+
+function withSubscriber(bar: Found, records: readonly TraceRecord[]): Found {
+  if (bar.state !== 'scans' && bar.state !== 'subscription') return bar;
+  const feeds = ofKind(records, 'cdc.subscribed').filter(({ event }) => event.region === bar.event.region);
+  const own = feeds.findLast(
+    ({ at, by, event }) => at <= bar.from && by === bar.lane && event.requestId === bar.event.requestId,
+  )?.event;
+  if (own === undefined) return bar;
+  const hasOthers = feeds.some(({ event }) => event.changefeed !== own.changefeed);
+  return { ...bar, subscriber: hasOthers ? own.changefeed : own.capture };
+}
+
+/** The transaction goes on as if it had its lock, until it ends. */
+function lostLock(lock: Found<'lock'>, records: readonly TraceRecord[]): Found[] {
+  const { event, last: lost } = lock;
+  if (lost === null || event.kind !== 'txn.locked' || !losesLock(lost, lock)) return [];
+  const isEnd = (record: TraceRecord) =>
+    releases(record, event) ||
+    (is(record.event, 'txn.committed', 'txn.aborted', 'txn.unknown') &&
+      record.event.startTs === event.startTs);
+  const last = records.find((record) => record.n > lost.n && isEnd(record)) ?? null;
+  return [
+    {
+      state: 'lost-lock',
+      event,
+      lane: lock.lane,
+      from: lost.at,
+      to: last?.at ?? null,
+      item: lost.item,
+      last,
+    },
+  ];
+}
+
+/** Only the leases of a store that has answered a read on a card alone, or that the harm names. */
+function leaseBars(
+  changes: readonly LeaseChange[],
+  records: readonly TraceRecord[],
+  end: SimTime,
+  focus: Focus,
+): Found[] {
+  if (!isOfLeases(focus.harm)) return [];
+  const holders = holdersIn(focus);
+  const bars: (Found<'lease'> & { readonly to: SimTime })[] = [];
+  for (const { at, by: lane, item, region, until } of changes) {
+    if (at > end || !holders.includes(lane) || !focus.regions.has(region)) continue;
+    const i = bars.findLastIndex((bar) => bar.lane === lane && bar.event.region === region);
+    const known = bars[i];
+    if (known !== undefined && known.to > at) bars[i] = { ...known, to: Math.max(at, until) };
+    else if (until > at)
+      bars.push({
+        state: 'lease',
+        event: { kind: 'lease', region },
+        lane,
+        from: at,
+        to: until,
+        item,
+        last: null,
+      });
+  }
+  // The probe does not see a crash, which is a command and no item of the store.
+  const crashes = ofKind(records, 'process.crashed');
+  return bars.map((bar) => {
+    const crash = crashes.find(
+      ({ at, event }) => event.process === bar.lane && at >= bar.from && at < bar.to,
+    );
+    const to = crash?.at ?? bar.to;
+    return { ...bar, to: to > end ? null : to };
+  });
+}
+
+function holdersIn({ cards, origin: { says }, past }: Focus): string[] {
+  if (says[0].startsWith('lease-disjoint')) return [`store-${String(says[2])}`];
+  const alone = past.filter(({ event }) => event.kind === 'raft.lease-read');
+  return cards.flatMap(({ events, messages }) => {
+    const answer = events.some((event) => event.kind === 'client.acked' && event.op === 'get')
+      ? messages.at(-1)
+      : undefined;
+    const isAlone = alone.some(
+      ({ by, at }) => by === answer?.from && at <= answer.sentAt && answer.sentAt - at < 1_000,
+    );
+    return answer !== undefined && isAlone ? answer.from : [];
+  });
+}

@@ -1,0 +1,123 @@
+import { GRACE_US } from '../../../model/fork.ts';
+import type { Card, CardEvent } from '../../../model/fork.ts';
+import type { Bar, Difference, Overlap, StateId } from '../../../model/history.ts';
+import type { TraceEvent, TraceRecord } from '../../../model/trace.ts';
+import type { Found as Searched } from '../search.ts';
+import { barsOf } from './bars.ts';
+import type { Focus } from './focus.ts';
+import { is } from './states.ts';
+
+const DIFFERENCES_MAX = 3;
+/** It is news if one of these ends sooner, or never begins. */
+const WATCHED: readonly StateId[] = ['leads', 'lease', 'replicates', 'not-copied', 'asks'];
+/** The fields by which an event is recognised in the other run. */
+const IDENTITY = [
+  'key',
+  'value',
+  'role',
+  'term',
+  'region',
+  'source',
+  'checkpoint',
+  'savedMs',
+  'last',
+  'verb',
+];
+
+/** What the rule changes from its step on. After that the runs also differ by chance, so only what the history shows is compared. */
+export function differencesOf(
+  { broken, step, saved }: Searched,
+  instead: readonly Card[],
+  bars: readonly Bar[],
+  overlaps: readonly Overlap[],
+  focus: Focus,
+): Difference[] {
+  if (step === null) return [];
+  const later = saved.records.filter(({ n }) => n >= step.n);
+  const leases = [...broken.leases.filter(({ at }) => at < step.at), ...saved.leases];
+  const end = focus.origin.at;
+  const others = barsOf(
+    [...focus.past.filter(({ n }) => n < step.n), ...later],
+    leases,
+    end + GRACE_US,
+    focus,
+  );
+  const ofBars = bars.flatMap((bar, i): Difference[] => {
+    const isRival = bar.state === 'leads' || bar.state === 'replicates';
+    if (!WATCHED.includes(bar.state) || (bar.to ?? end) < step.at) return [];
+    if (isRival && !overlaps.some((overlap) => overlap.bars.includes(i))) return [];
+    const twin = others.find(
+      (each) =>
+        each.state === bar.state &&
+        each.lane === bar.lane &&
+        (bar.from < step.at ? each.from === bar.from : each.from >= step.at),
+    );
+    if (bar.from >= step.at)
+      return bar.state !== 'not-copied' && (twin?.from ?? Infinity) > end ? [{ is: 'no-bar', bar: i }] : [];
+    const limit = bar.to ?? (bar.state === 'not-copied' || bar.lane === step.by ? Infinity : end);
+    const at = twin?.to ?? Infinity;
+    return at >= step.at && at < limit ? [{ is: 'end', bar: i, at }] : [];
+  });
+  const own = instead.flatMap(({ process: lane, at, events }) =>
+    events.map((event): Difference => ({ is: 'event', lane, at, event })),
+  );
+  const fate = fateOf(focus, later, step.at).filter(
+    (each) =>
+      !own.some(
+        (known) =>
+          known.is === 'event' &&
+          known.event.kind === (each.is === 'event' ? each.event : harmedIn(focus)?.event)?.kind,
+      ),
+  );
+  // A bar that never begins already says that its first event does not come.
+  const isTold = (each: Difference) =>
+    each.is === 'no-event' &&
+    ofBars.some(
+      (other) => other.is === 'no-bar' && bars[other.bar]?.event === focus.cards[each.card]?.events[0],
+    );
+  return [...own, ...ofBars, ...fate.filter((each) => !isTold(each))].slice(0, DIFFERENCES_MAX);
+}
+
+/** The last copy, or else the last card. */
+function harmedIn({ cards }: Focus): { readonly card: number; readonly event: CardEvent } | undefined {
+  const copy = cards.findLastIndex(({ events }) =>
+    events.some((event) => 'sourceTs' in event && event.sourceTs > 0),
+  );
+  const card = copy < 0 ? cards.length - 1 : copy;
+  const [event] = cards[card]?.events ?? [];
+  return event && { card, event };
+}
+
+function fateOf(focus: Focus, later: readonly TraceRecord[], stepAt: number): Difference[] {
+  const harmed = harmedIn(focus);
+  const { at = -1, process } = focus.cards[harmed?.card ?? -1] ?? {};
+  if (harmed === undefined || at < stepAt) return [];
+  const { card, event } = harmed;
+  if (event.kind === 'client.acked') {
+    for (const { by: lane, at: answeredAt, event: answer } of later)
+      if (
+        lane === process &&
+        is(answer, 'client.acked', 'client.failed', 'client.unknown') &&
+        answer.request === event.request &&
+        answer.key === event.key
+      )
+        return identityOf(answer) === identityOf(event)
+          ? []
+          : [{ is: 'event', lane, at: answeredAt, event: answer }];
+    const isAsked = [...focus.past.filter((each) => each.at < stepAt), ...later].some(
+      (each) =>
+        is(each.event, 'client.invoked') &&
+        each.event.request === event.request &&
+        each.event.key === event.key,
+    );
+    return isAsked ? [{ is: 'no-answer', card }] : [];
+  }
+  const comesToo = later.some((each) => each.by === process && identityOf(each.event) === identityOf(event));
+  return comesToo ? [] : [{ is: 'no-event', card }];
+}
+
+function identityOf(event: TraceEvent): string {
+  const fields: Readonly<Record<string, unknown>> = event;
+  const ts = fields['sourceTs'] || (is(event, 'cdc.resolved', 'safe-ts.advanced', 'cdc.sent') ? event.ts : 0);
+  return JSON.stringify([event.kind, ts, ...IDENTITY.map((field) => fields[field])]);
+}

@@ -1,0 +1,80 @@
+import { isSlow } from '../../../model/fork.ts';
+import type { Arrow, Card, SentMessage } from '../../../model/fork.ts';
+import type { Flight } from '../../../model/history.ts';
+import { is } from './states.ts';
+import { messagesFrom, messagesTo } from '../messages.ts';
+import type { Handled } from '../recording.ts';
+import type { Found } from './bars.ts';
+import type { Focus } from './focus.ts';
+
+/** These are drawn even when they are quick. */
+const TELLING: readonly string[] = [
+  'raw.get-response',
+  'raw.write-response',
+  'raw.cas-response',
+  'kv.get-response',
+  'cdc.register',
+  'cdc.deregister',
+  'cdc.resolved',
+  'cdc.events',
+  'raft.gc-peer',
+];
+
+/** The messages that lead to a card or from it, and a slow one that begins a lease or a scan. */
+export function flightsOf(
+  arrows: readonly Arrow[],
+  bars: readonly Found[],
+  items: ReadonlyMap<number, Handled>,
+  focus: Focus,
+): Flight[] {
+  // Messages to a frozen process wait in its socket, and were not slow on their way.
+  const isHeld = ({ to, at }: SentMessage) =>
+    bars.some((bar) => bar.state === 'frozen' && bar.lane === to && bar.to === at);
+  const first = focus.cards[0]?.at ?? 0;
+  const all = [
+    ...arrows.flatMap(({ messages }) =>
+      (messages.length === 1 || messages.some(isSlow)) && !messages.some(isHeld) ? messages : [],
+    ),
+    ...focus.cards.flatMap((card) => ofCard(card, items, focus)),
+    ...bars.flatMap(({ state, from, item }) =>
+      (state === 'lease' || state === 'scans') && from > first
+        ? messagesTo(items, item, []).messages.slice(-1).filter(isSlow)
+        : [],
+    ),
+  ].filter(
+    (each) => each.from !== 'console' && each.from !== each.to && each.at <= focus.origin.at && !isHeld(each),
+  );
+  const isSame = (a: SentMessage, b: SentMessage) =>
+    a.from === b.from && a.to === b.to && a.sentAt === b.sentAt;
+  return all
+    .filter((message) => all.find((each) => isSame(each, message)) === message)
+    .map(({ kind, from, to, sentAt, at, batch = [] }) => ({
+      ...{ kind, from, to, sentAt, at },
+      types: batch.flatMap(([region, type]) => (focus.regions.has(region) ? type : [])),
+    }));
+}
+
+function ofCard(
+  { events: [event], messages, isStep }: Card,
+  items: ReadonlyMap<number, Handled>,
+  focus: Focus,
+): SentMessage[] {
+  const record = focus.past.find((each) => each.event === event);
+  const last = messages.slice(-1);
+  if (event === undefined || record === undefined) return isStep ? last.filter(isSlow) : [];
+  if (is(event, 'cdc.resolved', 'cdc.sent')) {
+    const kind = event.kind === 'cdc.sent' ? 'cdc.events' : event.kind;
+    return messagesFrom(items, record.item)
+      .filter((message) => message.kind === kind)
+      .slice(0, 1);
+  }
+  // It matters which capture has sent a copy.
+  if (event.kind === 'raw.proposed' && event.sourceTs > 0)
+    return last.filter(({ from }) => from.startsWith('capture'));
+  const isAnswer = is(event, 'client.acked', 'txn.read');
+  return last.filter(
+    (message) =>
+      (TELLING.includes(message.kind) && isAnswer === message.kind.endsWith('response')) ||
+      (isStep && isSlow(message)),
+  );
+}

@@ -1,0 +1,165 @@
+import { isSlow } from '../../../model/fork.ts';
+import type { Fork, Harm } from '../../../model/fork.ts';
+import type { Bar, Flight, History, Overlap, StateId } from '../../../model/history.ts';
+import type { SimTime } from '../../../model/time.ts';
+import { pastOf } from '../choose.ts';
+import type { Found as Searched } from '../search.ts';
+import { barsOf } from './bars.ts';
+import type { Found } from './bars.ts';
+import { differencesOf } from './differences.ts';
+import { flightsOf } from './flights.ts';
+import { Focus } from './focus.ts';
+import { is, STATES } from './states.ts';
+
+/** A shorter state is an instant, and so is a shorter overlap: a former leader needs a message to learn of its successor. */
+const INSTANT_US = 5_000;
+const HANDOVER_US = 20_000;
+/** More lanes or bars than these make no picture. */
+const LANES_MAX = 6;
+const BARS_MAX = 14;
+
+/** Two processes must not be in one of these at once. */
+const EXCLUSIVE: readonly StateId[] = ['leads', 'leads-pd', 'replicates'];
+/** A step that falls inside one of these has met a protocol halfway. */
+const HALFWAY: readonly StateId[] = [
+  'asks',
+  'uncommitted',
+  'lease',
+  'session',
+  'splitting',
+  'merging',
+  'no-replica',
+  'snapshot',
+  'scans',
+  'closed',
+  'not-sent',
+  'stamped',
+  'request',
+  'lock',
+  'lost-lock',
+];
+
+/** The fork as a race; null if its bars would show no more than its cards do. */
+export function historyOf(
+  found: Searched,
+  { cards, arrows, instead }: Pick<Fork, 'cards' | 'arrows' | 'instead'>,
+  origin: Harm,
+): History | null {
+  const { records, leases, items } = found.broken;
+  const focus = new Focus(cards, origin, pastOf(records, origin));
+  const all = barsOf(focus.past, leases, origin.at, focus).filter((bar) => touchesCard(bar, focus));
+  const arriving = flightsOf(arrows, all, items, focus);
+  const brought = all.filter(
+    ({ state }) => state !== 'lease' && state !== 'lost-lock' && STATES[state].bringsLane,
+  );
+  const lanes = [
+    ...new Set([
+      ...focus.lanes,
+      ...brought.map(({ lane }) => lane),
+      ...arriving.flatMap(({ from, to }) => [from, to]),
+    ]),
+  ];
+  const shown = all.filter(({ lane }) => lanes.includes(lane));
+  const overlaps = overlapsOf(shown, focus);
+  if (lanes.length > LANES_MAX || shown.length > BARS_MAX || !isRace(shown, arriving, overlaps, focus))
+    return null;
+  const bars = shown.map(({ item: _item, last: _last, ...bar }): Bar => bar);
+  return {
+    lanes,
+    bars,
+    flights: arriving,
+    overlaps,
+    differences: differencesOf(found, instead, bars, overlaps, focus),
+    key: focus.key,
+  };
+}
+
+function touchesCard(bar: Found, focus: Focus): boolean {
+  const { cards, origin } = focus;
+  const to = bar.to ?? origin.at;
+  const holds = ({ at }: { readonly at: SimTime }) =>
+    bar.from <= at && at <= to && to - bar.from > INSTANT_US;
+  const step = cards.find(({ isStep }) => isStep);
+  if (bar.state === 'uncommitted') return step !== undefined && holds(step) && bar.from < step.at;
+  // A lease that a new leader takes as a matter of course explains nothing.
+  if (bar.state === 'lease')
+    return (
+      cards.some(holds) &&
+      !cards.some(
+        ({ process, at, events: [event] }) =>
+          process === bar.lane && at > (step?.at ?? to) && event?.kind === 'raft.role-changed',
+      )
+    );
+  // Every term of an election counts.
+  if (bar.state === 'asks' && bar.from >= (cards[0]?.at ?? 0) && focus.isOf('leader-calm')) return true;
+  const isOwn =
+    focus.isOnCard(bar.event) ||
+    (bar.last !== null && focus.isOnCard(bar.last.event) && to - bar.from > 1_000);
+  return isOwn || cards.some(holds);
+}
+
+function overlapsOf(bars: readonly Found[], focus: Focus): Overlap[] {
+  const end = focus.origin.at;
+  // The leader that has applied a merge leads the keys of its source too.
+  const claimOf = (bar: Found): string | null => {
+    if (bar.state === 'merged') return leadsAt(bar, focus) ? `leads ${bar.event.source}` : null;
+    if (!EXCLUSIVE.includes(bar.state)) return null;
+    return bar.state === 'leads' ? `leads ${bar.event.region}` : bar.state;
+  };
+  const until = (bar: Found) =>
+    (bar.state === 'merged' ? (leadsUntil(bar, focus) ?? bar.to) : bar.to) ?? Infinity;
+  return bars.flatMap((a, i) =>
+    bars.flatMap((b, j): Overlap[] => {
+      const [from, to] = [Math.max(a.from, b.from), Math.min(until(a), until(b))];
+      const isClash = i < j && a.lane !== b.lane && claimOf(a) !== null && claimOf(a) === claimOf(b);
+      return isClash && Math.min(to, end) - from > HANDOVER_US
+        ? [{ bars: [i, j], from, to: to > end ? null : to }]
+        : [];
+    }),
+  );
+}
+
+function rolesOf({ lane, event: { region } }: Found<'merged'>, { past }: Focus) {
+  return past.flatMap(({ at, by, event }) => {
+    if (is(event, 'process.crashed') && event.process === lane) return { at, role: 'down' };
+    return by === lane && is(event, 'raft.role-changed') && event.region === region
+      ? { at, role: event.role }
+      : [];
+  });
+}
+
+const leadsAt = (bar: Found<'merged'>, focus: Focus) =>
+  rolesOf(bar, focus).findLast(({ at }) => at <= bar.from)?.role === 'leader';
+const leadsUntil = (bar: Found<'merged'>, focus: Focus) =>
+  rolesOf(bar, focus).find(({ at }) => at > bar.from)?.at;
+
+/** Rivals overlap, a slow message passes a step, a role changes hands, or a step from the rule's on falls inside a protocol. */
+function isRace(
+  bars: readonly Found[],
+  flights: readonly Flight[],
+  overlaps: readonly Overlap[],
+  { cards, origin }: Focus,
+): boolean {
+  const since = cards.find(({ isStep }) => isStep)?.at ?? origin.at;
+  const decisive = cards.filter(
+    ({ at, events: [event] }) =>
+      at >= since && event?.kind !== 'fault.began' && event?.kind !== 'process.paused',
+  );
+  // The step that ends a state in the usual way has not fallen inside it.
+  const isInside = (bar: Found) =>
+    decisive.some(
+      ({ at, events, isStep }) =>
+        bar.from < at &&
+        at <= (bar.to ?? origin.at) &&
+        (isStep || !events.some((event) => event === bar.last?.event)),
+    );
+  const holders = bars.flatMap(({ state, lane }) => (state === 'leads-pd' || state === 'owner' ? lane : []));
+  return (
+    overlaps.length > 0 ||
+    flights.some(
+      (flight) => isSlow(flight) && cards.some(({ at }) => flight.sentAt < at && at < flight.at - INSTANT_US),
+    ) ||
+    new Set(holders).size > 1 ||
+    bars.some((bar) => HALFWAY.includes(bar.state) && isInside(bar))
+  );
+}

@@ -1,0 +1,297 @@
+import type { StateEvents, StateId } from '../../../model/history.ts';
+import type { ProcessId } from '../../../model/ids.ts';
+import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../../model/trace.ts';
+import { rangeContains } from '../../../model/region.ts';
+import { ARRIVALS, WRITES } from '../lookups.ts';
+import { processesOf } from '../relevance.ts';
+import type { Focus } from './focus.ts';
+
+/** A bar that has begun. */
+export interface Open<State extends StateId = StateId> {
+  readonly lane: ProcessId;
+  readonly event: StateEvents[State];
+}
+
+export interface StateSpec<State extends StateId> {
+  /** Whether it can explain this fork at all. */
+  readonly when: (focus: Focus) => boolean;
+  /** The record's event if a bar begins with it, else false. */
+  readonly begins: (record: TraceRecord, focus: Focus) => StateEvents[State] | false;
+  /** By default, the process that made the record. */
+  readonly lane?: (event: StateEvents[State], focus: Focus) => ProcessId;
+  readonly ends: (record: TraceRecord, bar: Open<State>, focus: Focus) => boolean;
+  /** Its process gets a lane, even if no card is about it. */
+  readonly bringsLane?: true;
+}
+
+/** Those that records begin and end. */
+export type RecordedState = Exclude<StateId, 'lease' | 'lost-lock'>;
+
+const LEASES = ['read-your-writes', 'lease-disjoint'];
+const LOSSES = ['checkpoint-soundness', 'target-completeness', 'snapshot-cut'];
+const FEEDS = [...LOSSES, 'resolved-ts-safety.sent', 'resolved-ts-safety.published', 'resolved-ts-quorum'];
+const ELECTIONS = ['leader-calm.lonely', 'election-safety.two-leaders'];
+
+export const isOfLeases = (check: string): boolean => LEASES.some((start) => check.startsWith(start));
+
+export const is = <Kind extends TraceKind>(
+  event: TraceEvent,
+  ...kinds: readonly Kind[]
+): event is EventOf<Kind> => (kinds as readonly string[]).includes(event.kind);
+
+const dies = ({ event }: TraceRecord, { lane }: Pick<Open, 'lane'>) =>
+  is(event, 'process.crashed') && event.process === lane;
+
+/** The process of the bar does one of these in the bar's Region. */
+const inRegion = (
+  { by, event }: TraceRecord,
+  bar: { readonly lane: ProcessId; readonly event: { readonly region: number } },
+  ...kinds: readonly TraceKind[]
+) => by === bar.lane && kinds.includes(event.kind) && 'region' in event && event.region === bar.event.region;
+
+const ofFeed = (
+  { by, event }: TraceRecord,
+  bar: Open<'scans' | 'subscription'>,
+  ...kinds: readonly TraceKind[]
+) =>
+  by === bar.lane &&
+  kinds.includes(event.kind) &&
+  'requestId' in event &&
+  event.requestId === bar.event.requestId;
+
+/** An upstream store does something in a harmed Region. */
+const isHarmed = ({ by }: TraceRecord, { region }: { readonly region: number }, focus: Focus) =>
+  focus.regions.has(region) && by.startsWith('store-');
+
+const onCard =
+  <Kind extends TraceKind>(...kinds: readonly Kind[]) =>
+  ({ event }: TraceRecord, focus: Focus) =>
+    is(event, ...kinds) && focus.isOnCard(event) && event;
+
+const upstreamWrite = ({ event }: TraceRecord, focus: Focus) =>
+  is(event, ...WRITES) && event.sourceTs === 0 && event.key === focus.key && focus.isOnCard(event) && event;
+
+/** All that a history knows of the protocols. Nothing in it is about a story or a rule. */
+export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
+  leads: {
+    bringsLane: true,
+    when: (focus) =>
+      focus.has('raft.role-changed', 'ts.led', 'quorum.answered') ||
+      focus.isOf(...LEASES, 'linearizability.read') ||
+      (focus.has('region.merge-committed') && focus.key !== '' && !focus.isOf('lock-exclusive')),
+    begins: (record, focus) =>
+      is(record.event, 'raft.role-changed') &&
+      record.event.role === 'leader' &&
+      isHarmed(record, record.event, focus) &&
+      record.event,
+    ends: (record, bar) =>
+      dies(record, bar) || inRegion(record, bar, 'raft.role-changed', 'region.destroyed'),
+  },
+  asks: {
+    when: (focus) => focus.isOf(...ELECTIONS),
+    begins: (record, focus) =>
+      is(record.event, 'raft.role-changed') &&
+      record.event.role === 'candidate' &&
+      isHarmed(record, record.event, focus) &&
+      record.event,
+    ends: (record, bar) =>
+      dies(record, bar) || inRegion(record, bar, 'raft.role-changed', 'region.destroyed'),
+  },
+  uncommitted: {
+    when: (focus) => focus.isOf(...LEASES),
+    begins: ({ event }, focus) =>
+      is(event, 'raft.role-changed') && event.role === 'leader' && focus.isOnCard(event) && event,
+    ends: (record, bar) =>
+      dies(record, bar) ||
+      inRegion(record, bar, 'raft.role-changed') ||
+      (inRegion(record, bar, 'raft.committed') &&
+        'term' in record.event &&
+        record.event.term === bar.event.term),
+  },
+  'leads-pd': {
+    bringsLane: true,
+    when: (focus) => focus.isOf('tso-'),
+    begins: ({ event }) => is(event, 'pd.elected') && event.cluster === 'upstream' && event,
+    ends: (record, bar) =>
+      dies(record, bar) || (record.by === bar.lane && is(record.event, 'pd.stepped-down')),
+  },
+  owner: {
+    bringsLane: true,
+    when: (focus) => focus.isOf('owner-writes'),
+    begins: ({ event }) => is(event, 'owner.elected') && event,
+    ends: (record, bar) =>
+      dies(record, bar) || (record.by === bar.lane && is(record.event, 'capture.session-lost')),
+  },
+  replicates: {
+    bringsLane: true,
+    when: (focus) =>
+      focus.key !== '' &&
+      (focus.has('span.table-state', 'capture.gone') || (focus.hasCopies && focus.has('process.paused'))),
+    begins: ({ event }, focus) =>
+      is(event, 'span.table-state') &&
+      event.state === 'Replicating' &&
+      hasKey(event.span, focus.key) &&
+      isOfHarmedFeed(event, focus) &&
+      event,
+    ends: (record, bar) =>
+      dies(record, bar) ||
+      (record.by === bar.lane &&
+        is(record.event, 'span.table-state') &&
+        record.event.span === bar.event.span &&
+        record.event.changefeed === bar.event.changefeed &&
+        record.event.state !== 'Replicating'),
+  },
+  session: {
+    when: (focus) => focus.has('process.paused', 'capture.gone', 'span.table-state'),
+    // Only a lease that runs out under a living capture explains anything.
+    begins: ({ by, n, event }, { past }) =>
+      is(event, 'capture.registered') &&
+      is(
+        past.find((later) => later.n > n && (expires(later, by) || dies(later, { lane: by })))?.event ??
+          event,
+        'etcd.lease-expired',
+      ) &&
+      event,
+    ends: (record, bar) => expires(record, bar.lane),
+  },
+  down: {
+    when: () => true,
+    begins: onCard('process.crashed'),
+    lane: ({ process }) => process,
+    ends: ({ event }, bar) => is(event, 'process.started') && event.process === bar.lane,
+  },
+  frozen: {
+    when: () => true,
+    begins: onCard('process.paused'),
+    lane: ({ process }) => process,
+    ends: ({ event }, bar) => is(event, 'process.resumed', 'process.crashed') && event.process === bar.lane,
+  },
+  fault: {
+    when: () => true,
+    begins: onCard('fault.began'),
+    lane(event, { cards, lanes }) {
+      const ends = processesOf({ by: '', event });
+      const card = cards.find(({ events }) => events.includes(event));
+      return ends.find((end) => end === card?.process) ?? ends.find((end) => lanes.has(end)) ?? ends[0] ?? '';
+    },
+    bringsLane: true,
+    ends: ({ event }, bar) => is(event, 'fault.healed') && event.id === bar.event.id,
+  },
+  splitting: {
+    when: (focus) => focus.has('region.split-proposed'),
+    begins: onCard('region.split-proposed'),
+    ends: (record, bar) =>
+      dies(record, bar) ||
+      (inRegion(record, bar, 'region.updated') &&
+        'reason' in record.event &&
+        record.event.reason === 'split'),
+  },
+  merging: {
+    when: (focus) => focus.has('region.merge-prepared', 'region.merge-rolled-back'),
+    begins: (record, focus) =>
+      is(record.event, 'region.merge-prepared') && isHarmed(record, record.event, focus) && record.event,
+    ends: (record, bar) =>
+      inRegion(record, bar, 'region.merge-rolled-back', 'region.destroyed', 'region.merge-prepared'),
+  },
+  merged: {
+    when: (focus) => focus.has('region.merge-committed'),
+    begins: (record, focus) => record.at < focus.origin.at && onCard('region.merge-committed')(record, focus),
+    ends: (record, bar) => inRegion(record, bar, 'region.destroyed'),
+  },
+  'no-replica': {
+    when: (focus) => focus.has('region.destroyed'),
+    begins: onCard('region.destroyed'),
+    ends: (record, bar) => inRegion(record, bar, 'region.updated'),
+  },
+  snapshot: {
+    when: (focus) => focus.has('raft.snapshot-sent'),
+    begins: onCard('raft.snapshot-sent'),
+    lane: ({ to }) => `store-${to}`,
+    ends: (record, bar) => dies(record, bar) || inRegion(record, bar, 'raft.snapshot-applied'),
+  },
+  scans: {
+    bringsLane: true,
+    when: (focus) => focus.isOf(...FEEDS) && !focus.hasCopies,
+    begins: (record, focus) =>
+      is(record.event, 'cdc.subscribed') && isHarmed(record, record.event, focus) && record.event,
+    ends: (record, bar) =>
+      dies(record, bar) || ofFeed(record, bar, 'cdc.initialized', 'cdc.error', 'cdc.unsubscribed'),
+  },
+  subscription: {
+    bringsLane: true,
+    when: (focus) => focus.isOf(...FEEDS) && !focus.hasCopies,
+    begins: (record, focus) =>
+      is(record.event, 'cdc.initialized') && isHarmed(record, record.event, focus) && record.event,
+    ends: (record, bar) => dies(record, bar) || ofFeed(record, bar, 'cdc.error', 'cdc.unsubscribed'),
+  },
+  closed: { when: (focus) => focus.has('cdc.error'), begins: onCard('cdc.error'), ends: dies },
+  'not-copied': {
+    when: (focus) => focus.isOf(...LOSSES) && !focus.hasCopies,
+    begins: upstreamWrite,
+    ends: ({ event }, { event: { key, ts } }) =>
+      (is(event, ...WRITES) && event.key === key && event.sourceTs === ts) ||
+      (is(event, ...ARRIVALS) && event.keys.some((each, i) => each === key && event.tss[i] === ts)),
+  },
+  'not-sent': {
+    when: (focus) => focus.has('cdc.sent') && !focus.isOf(...LOSSES) && !focus.has('cdc.error'),
+    begins: upstreamWrite,
+    ends: ({ event }, bar) =>
+      is(event, 'cdc.sent') && event.key === bar.event.key && event.ts === bar.event.ts,
+  },
+  stamped: {
+    when: (focus) => focus.has('raw.stamped'),
+    begins: ({ by, event }, { events, lanes }) =>
+      is(event, 'raw.stamped') &&
+      lanes.has(by) &&
+      events.some((each) => 'request' in each && each.request === event.request) &&
+      event,
+    ends: (record, bar) =>
+      dies(record, bar) ||
+      (record.by === bar.lane &&
+        is(record.event, 'raw.proposed', 'raw.refused') &&
+        record.event.request === bar.event.request),
+  },
+  request: {
+    when: (focus) => focus.has('client.invoked'),
+    begins: onCard('client.invoked'),
+    ends: ({ event }, bar) =>
+      is(event, 'client.acked', 'client.failed', 'client.unknown') && event.request === bar.event.request,
+  },
+  lock: {
+    when: (focus) => focus.has('txn.prewrite-proposed', 'txn.locked'),
+    begins: onCard('txn.prewrite-proposed', 'txn.locked'),
+    ends: (record, bar) => releases(record, bar.event) || losesLock(record, bar),
+  },
+};
+
+export function releases({ event }: TraceRecord, { key, startTs }: StateEvents['lock']): boolean {
+  return (
+    is(event, 'txn.commit-proposed', 'txn.rollback-proposed', 'txn.unlocked') &&
+    event.startTs === startTs &&
+    event.key === key
+  );
+}
+
+export function losesLock(record: TraceRecord, bar: Open<'lock'>): boolean {
+  const isInMemory = bar.event.kind === 'txn.locked' && bar.event.kept === 'memory';
+  return isInMemory && (dies(record, bar) || inRegion(record, bar, 'txn.locks-lost'));
+}
+
+function expires({ event }: TraceRecord, process: ProcessId): boolean {
+  return is(event, 'etcd.lease-expired') && event.owner === process;
+}
+
+function isOfHarmedFeed({ changefeed }: { readonly changefeed: string }, { origin, past }: Focus): boolean {
+  const named: readonly unknown[] = origin.says;
+  return (
+    named.includes(changefeed) ||
+    !past.some(({ event }) => 'changefeed' in event && named.includes(event.changefeed))
+  );
+}
+
+/** A span's name is its range. */
+function hasKey(span: string, key: string): boolean {
+  const [, start, end] = /^\[(.*), (.*)\)$/.exec(span) ?? [];
+  if (start === undefined || end === undefined) return false;
+  return rangeContains({ startKey: start === '−∞' ? '' : start, endKey: end === '+∞' ? '' : end }, key);
+}

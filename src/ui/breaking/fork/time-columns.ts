@@ -1,0 +1,52 @@
+import type { ProcessId } from '../../../model/ids.ts';
+import { US_PER_S } from '../../../model/time.ts';
+import type { SimTime } from '../../../model/time.ts';
+import type { ToldHistory } from './tell-history.ts';
+
+/** Gaps that are much shorter than this look alike. */
+const SHORT_US = 2_000;
+
+export type XOf = (at: SimTime, lane?: ProcessId) => number;
+
+/**
+ * Each step has a column of the same width, so that 50 ms and 3 s are both seen. Inside a column, the gaps between the ends of bars and
+ * arrows grow with the logarithm of their length. Of steps at one moment, a lane takes the column of its own.
+ */
+export function timeColumns(
+  { moments, end, bars, flights }: ToldHistory,
+  left: number,
+  steps: readonly number[],
+  right: number,
+): XOf {
+  const ends = [
+    ...new Set([
+      end,
+      ...bars.flatMap(({ from, to }) => [from, to ?? end]),
+      ...flights.flatMap(({ sentAt, at }) => [sentAt, at]),
+    ]),
+  ].sort((a, b) => a - b);
+  const earliest = Math.min(moments[0]?.at ?? 0, ...flights.map(({ sentAt }) => sentAt));
+  const fixed = [
+    { at: earliest - Math.max(SHORT_US, (end - earliest) / 20), x: left },
+    ...moments.map(({ at }, i) => ({ at, x: steps[i] ?? left })),
+    { at: end + US_PER_S, x: right },
+  ];
+  const knots = fixed.flatMap((from, i) => {
+    const to = fixed[i + 1];
+    if (to === undefined || to.at === from.at) return from;
+    const cuts = [from.at, ...ends.filter((at) => at > from.at && at < to.at)];
+    const weights = cuts.map((at, j) => {
+      const us = (cuts[j + 1] ?? to.at) - at;
+      return Math.log1p(us / SHORT_US) + (3 * us) / (to.at - from.at);
+    });
+    const before = (j: number) => weights.slice(0, j).reduce((sum, weight) => sum + weight, 0);
+    return cuts.map((at, j) => ({ at, x: from.x + ((to.x - from.x) * before(j)) / before(cuts.length) }));
+  });
+  return (at, lane) => {
+    const own = steps[moments.findIndex((moment) => moment.at === at && moment.process === lane)];
+    const i = knots.findIndex((knot) => knot.at >= at);
+    const [a, b] = [knots[i - 1], knots[i]];
+    if (own !== undefined || a === undefined || b === undefined) return own ?? (i === 0 ? left : right);
+    return a.x + ((b.x - a.x) * (at - a.at)) / (b.at - a.at);
+  };
+}

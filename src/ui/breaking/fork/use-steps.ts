@@ -1,0 +1,25 @@
+import { useCallback, useEffect, useState } from 'react';
+import { tinykeys } from 'tinykeys';
+import { clamp } from '../../base/geometry.ts';
+
+/** How many of a fork's steps are shown: at first all. The arrow keys take one away, or add one. */
+export function useSteps(count: number): readonly [shown: number, move: (by: number) => void] {
+  const [hidden, setHidden] = useState(0);
+  const move = useCallback(
+    (by: number) => setHidden((before) => clamp(before - by, 0, Math.max(0, count - 1))),
+    [count],
+  );
+  useEffect(() => {
+    const key = (by: number) => (event: KeyboardEvent) => {
+      if (
+        event.target instanceof Element &&
+        event.target.closest('[role=dialog], [role=menu], input, select') !== null
+      )
+        return;
+      event.preventDefault();
+      move(by);
+    };
+    return tinykeys(window, { ArrowLeft: key(-1), ArrowRight: key(1) });
+  }, [move]);
+  return [count - hidden, move];
+}

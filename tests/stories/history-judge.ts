@@ -1,0 +1,183 @@
+import { must } from '../../src/base/assert.ts';
+import { samePlain } from '../../src/base/same.ts';
+import { startRun } from '../../src/engine/run/start.ts';
+import { isStore, storeActor } from '../../src/engine/servers/stores.ts';
+import type { Bar, BarOf, History, StateId } from '../../src/model/history.ts';
+import type { SimTime } from '../../src/model/time.ts';
+import type { TraceKind, TraceRecord } from '../../src/model/trace.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import type { Delivery } from '../../src/sim/item.ts';
+
+/** Judges a history by a plain run of its document. It shares no code with `engine/fork`. */
+
+const CRASH = 'process.crashed';
+const ROLE: readonly TraceKind[] = ['raft.role-changed', 'region.destroyed', CRASH];
+const RELEASE: readonly TraceKind[] = ['txn.commit-proposed', 'txn.rollback-proposed', 'txn.unlocked'];
+const FEED_ENDS: readonly TraceKind[] = ['cdc.error', 'cdc.unsubscribed', CRASH];
+
+/** The records that end a state, if they concern the same thing. */
+const ENDS: Readonly<Record<Exclude<StateId, 'lease'>, readonly TraceKind[]>> = {
+  leads: ROLE,
+  asks: ROLE,
+  uncommitted: [...ROLE, 'raft.committed'],
+  'leads-pd': ['pd.stepped-down', CRASH],
+  owner: ['capture.session-lost', CRASH],
+  replicates: ['span.table-state', CRASH],
+  session: ['etcd.lease-expired'],
+  down: ['process.started'],
+  frozen: ['process.resumed', CRASH],
+  fault: ['fault.healed'],
+  splitting: ['region.updated', CRASH],
+  merging: ['region.merge-rolled-back', 'region.destroyed', 'region.merge-prepared'],
+  merged: ['region.destroyed'],
+  'no-replica': ['region.updated'],
+  snapshot: ['raft.snapshot-applied', CRASH],
+  scans: ['cdc.initialized', ...FEED_ENDS],
+  subscription: FEED_ENDS,
+  closed: [CRASH],
+  'not-copied': ['raw.proposed', 'txn.commit-proposed', 'sql.committed', 'queue.appended', 'storage.put'],
+  'not-sent': ['cdc.sent'],
+  stamped: ['raw.proposed', 'raw.refused', CRASH],
+  request: ['client.acked', 'client.failed', 'client.unknown'],
+  lock: [...RELEASE, 'txn.locks-lost', CRASH],
+  'lost-lock': [...RELEASE, 'txn.committed', 'txn.aborted', 'txn.unknown'],
+};
+
+/** Another process may end these: a new leader, a target, or the fault's healing. */
+const ENDED_ELSEWHERE: readonly StateId[] = ['fault', 'not-copied', 'not-sent', 'lock', 'lost-lock'];
+
+interface Observed {
+  readonly records: readonly TraceRecord[];
+  readonly deliveries: readonly (Delivery & { readonly arrivedAt: SimTime })[];
+  /** By `lane region`, until when the store's status promised a lease, after each of its steps. */
+  readonly leases: ReadonlyMap<string, readonly { readonly at: SimTime; readonly until: SimTime }[]>;
+}
+
+function observe(scenario: ScenarioDoc, leased: readonly BarOf<'lease'>[], end: SimTime): Observed {
+  const started = startRun({ ...scenario, stopOnViolation: false }, false);
+  const run = must(started.ok ? started.value : null, 'a run');
+  const { world } = run;
+  const records: TraceRecord[] = [];
+  const deliveries: Observed['deliveries'][number][] = [];
+  const leases = new Map<string, { at: SimTime; until: SimTime }[]>();
+  let [next, handled] = [world.nextItem(), world.handled];
+  run.listener = (record) => records.push(record);
+  run.onStep = () => {
+    if (next?.type === 'deliver' && world.handled > handled)
+      deliveries.push({ ...next, arrivedAt: world.now });
+    [next, handled] = [world.nextItem(), world.handled];
+    for (const { lane, event } of leased) {
+      const process = world.process(lane);
+      const peers =
+        isStore(process) && process.health !== 'down' ? storeActor(process).status(world.now).peers : [];
+      const until = peers.find(({ region }) => region === event.region)?.leaseUntil ?? 0;
+      const known = leases.get(`${lane} ${event.region}`) ?? [];
+      if (known.at(-1)?.until !== until)
+        leases.set(`${lane} ${event.region}`, [...known, { at: world.now, until }]);
+    }
+  };
+  run.advance(end, Infinity);
+  return { records, deliveries, leases };
+}
+
+const fieldsOf = (event: object) => event as Readonly<Record<string, unknown>>;
+
+/** The process that a record is about. */
+function subjectOf({ by, event }: TraceRecord): unknown {
+  if (event.kind === 'raft.snapshot-sent') return `store-${event.to}`;
+  return event.kind === 'etcd.lease-expired' ? event.owner : (fieldsOf(event)['process'] ?? by);
+}
+
+function isEndOf(bar: Exclude<Bar, BarOf<'lease'>>, record: TraceRecord): boolean {
+  const [own, other] = [fieldsOf(bar.event), fieldsOf(record.event)];
+  const agrees = (field: string) => !(field in own && field in other) || own[field] === other[field];
+  const { kind } = record.event;
+  if (!ENDS[bar.state].includes(kind)) return false;
+  if (kind === CRASH || kind === 'txn.locks-lost')
+    return (
+      subjectOf(record) === bar.lane && agrees('region') && (bar.state !== 'lock' || own['kept'] === 'memory')
+    );
+  if (bar.state === 'not-copied')
+    return 'tss' in record.event
+      ? record.event.keys.some((key, i) => key === own['key'] && (other['tss'] as number[])[i] === own['ts'])
+      : agrees('key') && other['sourceTs'] === own['ts'];
+  if (ENDED_ELSEWHERE.includes(bar.state))
+    return ['id', 'key', bar.state === 'not-sent' ? 'ts' : 'startTs'].every(agrees);
+  if (kind === 'raft.committed' && !agrees('term')) return false;
+  if (bar.state === 'splitting' && other['reason'] !== 'split') return false;
+  return (
+    subjectOf(record) === bar.lane && ['region', 'requestId', 'request', 'span', 'changefeed'].every(agrees)
+  );
+}
+
+function falseInBar(bar: Exclude<Bar, BarOf<'lease'>>, { records }: Observed, end: SimTime): string | null {
+  const isLoss = (record: TraceRecord) => [CRASH, 'txn.locks-lost'].includes(record.event.kind);
+  const first = records.find(
+    (record) =>
+      record.at === bar.from &&
+      (bar.state === 'lost-lock' ? isLoss(record) : samePlain(record.event, bar.event)),
+  );
+  if (first === undefined) return 'has no record that begins it';
+  const named = bar.state === 'fault' ? (['', ...bar.event.says] as unknown[]) : [subjectOf(first)];
+  if (!named.includes(bar.lane)) return 'is on the wrong lane';
+  const last = records.find((record) => record.n > first.n && isEndOf(bar, record));
+  // What comes in the instant of the harm, but after it, is no part of the history.
+  if ((last?.at ?? end) !== (bar.to ?? end)) return `ends at ${last?.at}`;
+  const during = records.filter(({ at, by }) => by === bar.lane && bar.from < at && at < (bar.to ?? end));
+  const isSilent = during.every(({ event }) => event.kind.startsWith('net.'));
+  return (bar.state === 'down' || bar.state === 'frozen') && !isSilent ? 'is not silent' : null;
+}
+
+function falseInLease(
+  { lane, event, from, to }: BarOf<'lease'>,
+  { leases }: Observed,
+  end: SimTime,
+): string | null {
+  const changes = leases.get(`${lane} ${event.region}`) ?? [];
+  const holds = (at: SimTime) => (changes.findLast((each) => each.at <= at)?.until ?? 0) > at;
+  const inside = changes.flatMap(({ at }) => [at - 1, at]).filter((at) => from <= at && at < (to ?? end));
+  if (![from, ...inside, (to ?? end) - 1].every(holds)) return 'has a gap';
+  return holds(from - 1) || (to !== null && holds(to)) ? 'is too short' : null;
+}
+
+/** What a store does as a leader, or by its lease, lies on such a bar if it has any. */
+function uncovered({ bars }: History, { records }: Observed, end: SimTime): string[] {
+  const since = Math.min(...bars.map(({ from }) => from).filter((from) => from > 0));
+  return records.flatMap(({ at, by, event }) => {
+    const state = { 'raft.lease-read': 'lease', 'raw.proposed': 'leads' }[event.kind as string];
+    const own = bars.filter(
+      (bar) =>
+        bar.state === state && bar.lane === by && fieldsOf(bar.event)['region'] === fieldsOf(event)['region'],
+    );
+    const isLater = own.some(({ from }) => from <= at) && at >= since && at < end;
+    const isCovered = own.some(({ from, to }) => from <= at && at <= (to ?? end));
+    return isLater && !isCovered ? `${by}: ${event.kind} at ${at} has no bar` : [];
+  });
+}
+
+/** Whatever a history shows that its run, up to the harm at `end`, does not have. */
+export function falsehoodsIn(scenario: ScenarioDoc, history: History, end: SimTime): string[] {
+  const leased = history.bars.filter((bar) => bar.state === 'lease');
+  const seen = observe(scenario, leased, end);
+  const bars = history.bars.flatMap((bar) => {
+    const wrong = bar.state === 'lease' ? falseInLease(bar, seen, end) : falseInBar(bar, seen, end);
+    return wrong === null ? [] : `${bar.lane}: ${bar.state} from ${bar.from} to ${bar.to} ${wrong}`;
+  });
+  const flights = history.flights.flatMap(({ kind, from, to, sentAt, at }) => {
+    const delivery = seen.deliveries.find((each) =>
+      samePlain(
+        [each.message.kind, each.from, each.to, each.sentAt, each.arrivedAt],
+        [kind, from, to, sentAt, at],
+      ),
+    );
+    const isLost = seen.records.some(
+      (each) =>
+        each.item === delivery?.seq &&
+        each.at === at &&
+        (each.event.kind === 'net.dropped' || each.event.kind === 'net.waiting') &&
+        each.event.to === to,
+    );
+    return delivery === undefined || isLost ? `${kind} from ${from} did not reach ${to} at ${at}` : [];
+  });
+  return [...bars, ...flights, ...uncovered(history, seen, end)];
+}
