@@ -1,6 +1,6 @@
 import { DESIGN_IDS, DESIGNS } from '../src/scenario/library/designs.ts';
 import { axeOn } from './axe.ts';
-import { chooseInTimers, expect, inspector, openAt, test } from './helpers.ts';
+import { act, chooseInTimers, copiedBy, copyLink, expect, inspector, open, openAt, test } from './helpers.ts';
 
 test('the gallery opens on its search, which gives one ranked list', async ({ page }) => {
   await openAt(page, 'first-light', '0.1s');
@@ -42,6 +42,53 @@ test('the list shows one topic, the real bugs or the stories of a design', async
   await expect(rows).toHaveCount(DESIGNS.undo.stories.length);
   await expect(rows.first()).toHaveAttribute('data-story', 'dr-undo');
   await expect(rows.first()).toBeInViewport();
+});
+
+test('a real bug opens on its broken run, names its report, and leads to its fix and to the next bug', async ({
+  page,
+}) => {
+  const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
+  const report = (name: string) => page.getByRole('banner').getByRole('link', { name });
+  const broken = page.locator('[data-view=breaking]');
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./#/course');
+  await button(/^Real bugs/).click();
+  await page.locator('[data-story=late-heartbeat]').click();
+  await expect(broken).toContainText('R-READ-CTX-UNIQUE');
+  await expect(report('etcd#20418')).toHaveAttribute('href', 'https://github.com/etcd-io/etcd/issues/20418');
+  await expect(report('etcd#20418')).toBeInViewport({ ratio: 1 });
+  const link = await copiedBy(page, copyLink(page));
+
+  await button('Play with the fix').click();
+  await expect(button('Pause')).toBeVisible();
+  await expect(report('etcd#20418')).toBeVisible();
+  await page.goBack();
+  await button('Next bug').click();
+  await expect(broken).toContainText('R-NO-EARLY-VOTE');
+  await page.goBack();
+  await expect(broken).toContainText('R-READ-CTX-UNIQUE');
+  await page.goBack();
+  await expect(button(/^Real bugs/)).toBeVisible();
+
+  await button(/^Real bugs/).click();
+  await page.locator('[data-story=stuck-quorum]').click();
+  await expect(page.getByRole('note')).toContainText('no broken run here: the report is still open');
+  await button('Next bug').click();
+  await expect(report('tiflow#9582')).toBeVisible();
+
+  await open(page, link);
+  await expect(broken).toContainText('R-READ-CTX-UNIQUE');
+  await expect(broken.getByRole('button').filter({ hasText: /^(Back|Play with|Next)/ })).toHaveText([
+    'Play with the fix',
+    'Next bug',
+  ]);
+  await expect(report('etcd#20418')).toBeVisible();
+
+  // A run that the visitor has changed keeps its way back.
+  await page.keyboard.press('Escape');
+  await act(page, 'put key=z value=1');
+  await page.keyboard.press('b');
+  await expect(button('Back to the story')).toBeVisible();
 });
 
 test('two clicks open each design, and the header names its source @full', async ({ page }) => {

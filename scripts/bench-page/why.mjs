@@ -22,9 +22,10 @@ async function nextRule() {
 
 /** Breaks every rule in turn. @type {import('../bench-page.mjs').Section} */
 export async function measureWhy(newPage) {
-  const first = 'R-CHECK-LEADER';
+  // From a real bug's story, the button would be Next bug.
+  const first = 'R-COMMIT-OWN-TERM';
   const page = await newPage();
-  await page.goto(`/#/stale-leader?break=${first}`);
+  await page.goto(`/#/old-term-entry?break=${first}`);
   await page.locator('.fork').waitFor();
   const all = [await page.evaluate(nextRule)];
   while (all.at(-1)?.rule !== first) all.push(await page.evaluate(nextRule));

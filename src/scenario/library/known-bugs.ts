@@ -1,3 +1,4 @@
+import { must } from '../../base/assert.ts';
 import type { StoryId } from './catalogue.ts';
 
 /** Bugs of the real systems that a story replays. `npm run docs` writes docs/protocols/known-bugs.md from this list. */
@@ -201,6 +202,20 @@ export const KNOWN_BUGS: readonly KnownBug[] = [
     stories: ['majority-lost'],
   },
 ];
+
+const REPOSITORIES: Readonly<Record<string, string | undefined>> = {
+  tikv: 'tikv/tikv',
+  pd: 'tikv/pd',
+  migration: 'tikv/migration',
+  tiflow: 'pingcap/tiflow',
+  etcd: 'etcd-io/etcd',
+};
+
+/** GitHub redirects to the pull request if the number is one. */
+export function reportUrl(report: string): string {
+  const [name = '', number] = report.split('#');
+  return `https://github.com/${must(REPOSITORIES[name], `the repository of ${report}`)}/issues/${number}`;
+}
 
 export function bugsOf(story: StoryId): readonly KnownBug[] {
   return KNOWN_BUGS.filter(({ stories }) => stories.includes(story));

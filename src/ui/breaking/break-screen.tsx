@@ -3,7 +3,8 @@ import type { ComponentProps, ReactNode } from 'react';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { openHunt, showBroken } from '../state/navigate.ts';
-import { ruleAfter, ruleById } from '../state/rules.ts';
+import { bugShownBy } from '../state/real-bugs.ts';
+import { ruleById } from '../state/rules.ts';
 import { keptFor } from '../state/viewpoint.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { Sentence } from '../widgets/sentence.tsx';
@@ -15,6 +16,7 @@ import { unitStyle, useVenue } from '../widgets/use-venue.ts';
 import './breaking.css';
 import { PAGE_HOST } from '../state/page-host.ts';
 import { BothRuns } from './both-runs.tsx';
+import { LeaveButton, NextButton } from './foot-buttons.tsx';
 import { runAbout, useBoth, useReady, type BothState } from './use-both.ts';
 import { PAUSED } from '../state/playback.ts';
 import type { Fork } from '../../model/fork.ts';
@@ -53,14 +55,13 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   const ownCaption = useUi((all) => all.ownCaption);
   const venue = useVenue();
   const story = open ?? libraryDoc(given?.story ?? '');
-  const leave = () => showBroken(page.store, null);
   const stepAt = fork?.cards.find(({ isStep }) => isStep)?.at;
   // The broken run gets an entry in the history, so that Back returns here, and to the visitor's own run.
   const lookAround = async (at: SimTime | undefined) => {
     if (both === null) return;
     const { scenario, damage } = both;
     if (given === null) {
-      leave();
+      showBroken(page.store, null);
       return page.controller.seek(at ?? damage.at);
     }
     const kept = keptFor(scenario, page.store.getState());
@@ -70,7 +71,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
 
   return (
     <>
-      {header ?? <HeaderBar title={titleOf(story)} />}
+      {header ?? <Header story={story} rule={id} />}
       <main
         className="story breaking"
         style={unitStyle(venue)}
@@ -95,9 +96,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
             {story !== null && <TimersLabel scenario={story} />}
           </p>
           <span className="story-offers">
-            <button type="button" className="btn" onClick={leave} title="Esc">
-              {given === null ? say.breaking.backToRun : say.breaking.back}
-            </button>
+            <LeaveButton rule={given} />
             {halves !== null && (
               <button type="button" className="btn" onClick={again}>
                 {say.breaking.again}
@@ -123,15 +122,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
                 >
                   {stepAt === undefined ? say.breaking.lookAround : say.breaking.lookAtStep}
                 </button>
-                {given !== null && (
-                  <button
-                    type="button"
-                    className="btn btn-ink"
-                    onClick={() => showBroken(page.store, ruleAfter(given).id)}
-                  >
-                    {say.breaking.next}
-                  </button>
-                )}
+                <NextButton rule={given} />
               </>
             )}
           </span>
@@ -169,7 +160,10 @@ function playable(both: Both | null): Halves | null {
   return halves?.broken.cause.is === 'line' ? null : halves;
 }
 
-const titleOf = (story: ScenarioDoc | null): string => tellStory(story?.id, story?.title ?? '');
+function Header({ story, rule }: { story: ScenarioDoc | null; rule: string }) {
+  const title = tellStory(story?.id, story?.title ?? '');
+  return <HeaderBar title={title} reportsOf={bugShownBy(story?.id, rule)?.story} />;
+}
 
 function captionOf(state: BothState, story: ScenarioDoc | null, fork: Fork | null, hasRule: boolean): string {
   const { failed, working, searching, held, unbroken } = say.breaking;

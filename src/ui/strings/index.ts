@@ -9,6 +9,7 @@ import type { Vocabulary } from '../../model/words/statement.ts';
 import { browserStorage } from '../storage/storage.ts';
 import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
+import type { BugWords } from './en/bugs.ts';
 import type { ForkWords } from './en/fork/index.ts';
 import type { WaterfallWords } from './en/waterfall.ts';
 import type { FormWords } from './form-words.ts';
@@ -40,6 +41,7 @@ export interface Catalogues {
   readonly fork: ForkWords;
   readonly waterfall: WaterfallWords;
   readonly form: FormWords;
+  readonly bugs: BugWords;
   story(id: string, text: string): string | undefined;
 }
 
@@ -78,7 +80,7 @@ export function tellStory(id: string | undefined, text: string): string {
 }
 
 /** The words of a part that a first visit does not load. So the caller brings the English ones. */
-export function lateWords<Part extends 'fork' | 'form' | 'waterfall'>(
+export function lateWords<Part extends 'bugs' | 'fork' | 'form' | 'waterfall'>(
   part: Part,
   inEnglish: Catalogues[Part],
 ): Catalogues[Part] {

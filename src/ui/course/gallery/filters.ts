@@ -1,8 +1,8 @@
 import { GROUPS } from '../../../scenario/library/catalogue.ts';
 import { DESIGNS } from '../../../scenario/library/designs.ts';
 import type { DesignId } from '../../../scenario/library/designs.ts';
-import { bugsOf } from '../../../scenario/library/known-bugs.ts';
 import type { Found } from '../../../scenario/library/search.ts';
+import { REAL_BUGS } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
 
 /** A part of the library that the list can show. */
@@ -12,6 +12,8 @@ export interface Filter {
   readonly stories: readonly Found[];
   /** Only a topic folds variations under their story. */
   readonly isTopic?: true;
+  /** Its stories open on their bugs. */
+  readonly isBugs?: true;
 }
 
 /** The topics, with Real bugs after the first. */
@@ -22,8 +24,13 @@ export function topicFilters(all: readonly Found[]): readonly Filter[] {
     stories: all.filter(({ group }) => group === id),
     isTopic: true,
   }));
-  const stories = all.filter(({ id }) => bugsOf(id).length > 0);
-  return topics.toSpliced(1, 0, { name: say.stories.bugs, about: say.stories.aboutBugs, stories });
+  const stories = REAL_BUGS.flatMap(({ story }) => all.filter(({ id }) => id === story));
+  return topics.toSpliced(1, 0, {
+    name: say.stories.bugs,
+    about: say.stories.aboutBugs,
+    stories,
+    isBugs: true,
+  });
 }
 
 export function designFilter(all: readonly Found[], design: DesignId): Filter {

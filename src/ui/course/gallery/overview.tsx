@@ -8,8 +8,14 @@ import type { Filter } from './filters.ts';
 import { StoryList } from './story-list.tsx';
 import { foldVariations } from './variations.ts';
 
+interface OverviewProps {
+  readonly all: readonly Found[];
+  readonly onOpen: (story: string) => void;
+  readonly onOpenBug: (story: string) => void;
+}
+
 /** The gallery while nothing is typed: the course, and the library one topic at a time. */
-export function Overview({ all, onOpen }: { all: readonly Found[]; onOpen: (story: string) => void }) {
+export function Overview({ all, onOpen, onOpenBug }: OverviewProps) {
   const [topics] = useState(() => topicFilters(all));
   const [chosen, setChosen] = useState(topics[0]);
   const library = useRef<HTMLDivElement>(null);
@@ -49,7 +55,7 @@ export function Overview({ all, onOpen }: { all: readonly Found[]; onOpen: (stor
           </div>
           <StoryList
             stories={chosen?.isTopic ? foldVariations(chosen.stories) : (chosen?.stories ?? [])}
-            onOpen={onOpen}
+            onOpen={chosen?.isBugs ? onOpenBug : onOpen}
           />
         </section>
       </div>

@@ -1,11 +1,13 @@
 import { Search } from 'lucide-react';
 import { useMemo, useRef, useState } from 'react';
+import { must } from '../../../base/assert.ts';
 import { CATALOGUE } from '../../../scenario/library/catalogue.ts';
 import { actionNamedBy } from '../../../scenario/library/search.ts';
 import type { Found } from '../../../scenario/library/search.ts';
 import { searchInPage } from '../../base/story-search.ts';
 import { usePage } from '../../state/context.ts';
 import { openBuilder, openLayouts } from '../../state/navigate.ts';
+import { bugHref, realBugOf } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
 import { Sheet } from '../../widgets/dialog.tsx';
 import { useSize } from '../../widgets/layer.tsx';
@@ -31,6 +33,10 @@ export function StoriesDialog() {
   const open = (story: string) => {
     close();
     page.openStory(story);
+  };
+  const openBug = (story: string) => {
+    close();
+    page.openFragment(bugHref(must(realBugOf(story), `the bug of ${story}`)));
   };
   const tools = (
     <>
@@ -85,7 +91,7 @@ export function StoriesDialog() {
             <StoryList stories={found} onOpen={open} />
           </section>
         ) : (
-          <Overview all={found} onOpen={open} />
+          <Overview all={found} onOpen={open} onOpenBug={openBug} />
         )}
       </div>
     </Sheet>

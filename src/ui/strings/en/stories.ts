@@ -9,7 +9,8 @@ export const stories = {
     variations: 'Variations',
     topics: 'Topic',
     bugs: 'Real bugs',
-    aboutBugs: 'Each replays a publicly reported bug of TiKV, PD, TiCDC, TiKV-CDC or etcd.',
+    aboutBugs:
+      'Publicly reported bugs of TiKV, PD, TiCDC, TiKV-CDC and etcd. Each opens on the run that breaks, except the last few, which play their story.',
     found: (count: number) => `${count} ${count === 1 ? 'story' : 'stories'}`,
     none: 'No story has all of these words.',
     placeholder: (count: number, hasExamples: boolean) =>

@@ -1,6 +1,7 @@
 import { isStoryId } from '../../../scenario/library/catalogue.ts';
 import { libraryDoc } from '../../../scenario/library/index.ts';
 import type { Catalogues } from '../index.ts';
+import { bugsZh } from './bugs.ts';
 import { CHECKS_ZH } from './checks.ts';
 import { KEYWORDS_ZH } from './keywords.ts';
 import { RULES_ZH } from './rules.ts';
@@ -19,6 +20,7 @@ export const cataloguesZh: Catalogues = {
   fork: forkZh,
   waterfall: waterfallZh,
   form: formZh,
+  bugs: bugsZh,
   keywords: KEYWORDS_ZH,
   story(id, text) {
     const scenario = libraryDoc(id);

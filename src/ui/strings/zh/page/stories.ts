@@ -9,7 +9,8 @@ export const stories: Said<typeof english> = {
     variations: '变体',
     topics: '主题',
     bugs: '真实缺陷',
-    aboutBugs: '每个故事重现 TiKV、PD、TiCDC、TiKV-CDC 或 etcd 的一个已公开报告的缺陷。',
+    aboutBugs:
+      'TiKV、PD、TiCDC、TiKV-CDC 和 etcd 已公开报告的缺陷。打开后直接显示出错的运行；最后几个则播放各自的故事。',
     found: (count) => `${count} 个故事`,
     none: '没有匹配的故事。',
     placeholder: (count, hasExamples) =>

@@ -1,0 +1,46 @@
+import { samePlain } from '../../base/same.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import type { RuleSpec } from '../../scenario/rules/index.ts';
+import { usePage, useUi } from '../state/context.ts';
+import { showBroken } from '../state/navigate.ts';
+import { bugShownBy } from '../state/real-bugs.ts';
+import type { RealBug } from '../state/real-bugs.ts';
+import { ruleAfter } from '../state/rules.ts';
+import type { UiState } from '../state/store.ts';
+import { say } from '../strings/index.ts';
+import { NextBug, PlayFixed } from '../widgets/real-bug.tsx';
+
+/** The real bug whose story is open. From any other story, Next rule passes through the bugs, so that it reaches every rule. */
+function openBug({ screen, embed, scenario }: UiState): RealBug | null {
+  return screen.kind === 'break' && embed === null ? bugShownBy(scenario?.id, screen.rule) : null;
+}
+
+/** Leads back to the run. A real bug plays its fix instead, unless the visitor has changed its story. */
+export function LeaveButton({ rule }: { rule: RuleSpec | null }) {
+  const { store } = usePage();
+  const { bug, scenario, commands, ruleLeft } = useUi((state) => ({
+    bug: openBug(state),
+    scenario: state.scenario,
+    commands: state.commands,
+    ruleLeft: state.ruleLeft,
+  }));
+  if (bug !== null && (ruleLeft === rule?.id || samePlain({ ...scenario, commands }, libraryDoc(bug.story))))
+    return <PlayFixed bug={bug} />;
+  return (
+    <button type="button" className="btn" onClick={() => showBroken(store, null)} title="Esc">
+      {rule === null ? say.breaking.backToRun : say.breaking.back}
+    </button>
+  );
+}
+
+export function NextButton({ rule }: { rule: RuleSpec | null }) {
+  const { store } = usePage();
+  const bug = useUi(openBug);
+  if (rule === null) return null;
+  if (bug !== null) return <NextBug bug={bug} />;
+  return (
+    <button type="button" className="btn btn-ink" onClick={() => showBroken(store, ruleAfter(rule).id)}>
+      {say.breaking.next}
+    </button>
+  );
+}

@@ -1,0 +1,39 @@
+import { CATALOGUE } from '../../scenario/library/catalogue.ts';
+import type { StoryId } from '../../scenario/library/catalogue.ts';
+import { bugsOf } from '../../scenario/library/known-bugs.ts';
+import type { RuleSpec } from '../../scenario/rules/index.ts';
+import { ruleOf } from './rules.ts';
+
+/** A story that is based on a public report. */
+export interface RealBug {
+  readonly story: StoryId;
+  readonly reports: readonly string[];
+  /** The rule without which the story shows the bug; null if it has none. */
+  readonly rule: RuleSpec | null;
+}
+
+/** In the order of the gallery's list and of Next bug. Those with a broken run come first. */
+export const REAL_BUGS: readonly RealBug[] = CATALOGUE.flatMap(({ id }) => {
+  const reports = bugsOf(id).flatMap((bug) => bug.reports);
+  return reports.length === 0 ? [] : [{ story: id, reports, rule: ruleOf(id) }];
+}).toSorted((a, b) => Number(a.rule === null) - Number(b.rule === null));
+
+export function realBugOf(story: string | undefined): RealBug | null {
+  return REAL_BUGS.find((bug) => bug.story === story) ?? null;
+}
+
+/** A story may have other rules than that of its bug. */
+export function bugShownBy(story: string | undefined, rule: string): RealBug | null {
+  const bug = realBugOf(story);
+  return bug?.rule?.id === rule ? bug : null;
+}
+
+/** The last bug leads back to the first. */
+export function bugAfter(bug: RealBug): RealBug {
+  return REAL_BUGS[(REAL_BUGS.indexOf(bug) + 1) % REAL_BUGS.length] ?? bug;
+}
+
+/** The address of its broken run, or of its story if it has no rule. */
+export function bugHref({ story, rule }: RealBug): string {
+  return rule === null ? `#/${story}` : `#/${story}?break=${rule.id}`;
+}

@@ -1,0 +1,24 @@
+import type { StoryId } from '../../../scenario/library/catalogue.ts';
+
+const noRule = {
+  'h2-flush-too-late': 'the rule that prevents it, R-SYNC-GATE, is switched off in another story.',
+  'stuck-quorum':
+    'the report is still open, so there is no fix to switch off, and the story itself shows the bug.',
+  'target-says-no': 'its fix, retrying a failed schema change, is built in and has no rule to switch off.',
+  'slow-disk-evicted': 'its fix is a scheduler of PD, not a rule that can be switched off.',
+  'majority-lost': 'its remedy is an operator’s command, not a rule that can be switched off.',
+} satisfies Partial<Record<StoryId, string>>;
+
+/** The stories that are based on a public report. */
+export const bugsEn = {
+  basedOn: 'based on',
+  next: 'Next bug',
+  playFixed: 'Play with the fix',
+  /** For a rule that the real systems lack. */
+  playOwnFix: 'Play with Raftide’s own fix',
+  noBrokenRun: (why: string) => `This bug has no broken run here: ${why}`,
+  noRule,
+  seeElsewhere: 'See it there',
+};
+
+export type BugWords = typeof bugsEn;

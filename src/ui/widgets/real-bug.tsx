@@ -1,0 +1,75 @@
+import { Info } from 'lucide-react';
+import { reportUrl } from '../../scenario/library/known-bugs.ts';
+import { BREAKABLE_RULES } from '../../scenario/rules/index.ts';
+import { usePage } from '../state/context.ts';
+import { bugAfter, bugHref, realBugOf } from '../state/real-bugs.ts';
+import type { RealBug } from '../state/real-bugs.ts';
+import { bugsEn } from '../strings/en/bugs.ts';
+import { lateWords } from '../strings/index.ts';
+import './real-bug.css';
+
+const words = () => lateWords('bugs', bugsEn);
+
+/** Links to the reports on which a story is based, if there are any. */
+export function BugReports({ story }: { story: string }) {
+  const bug = realBugOf(story);
+  if (bug === null) return null;
+  return (
+    <span className="bug-reports">
+      <span>{words().basedOn}</span>
+      {bug.reports.map((report) => (
+        <a key={report} href={reportUrl(report)} target="_blank" rel="noreferrer">
+          {report}
+        </a>
+      ))}
+    </span>
+  );
+}
+
+/** Under the header of a real bug that has no rule: why it has no broken run, and the way on. */
+export function NoRuleNote({ story }: { story: string }) {
+  const page = usePage();
+  const bug = realBugOf(story);
+  const reasons: Partial<Record<string, string>> = words().noRule;
+  const why = reasons[story];
+  if (bug === null || why === undefined) return null;
+  const elsewhere = BREAKABLE_RULES.find(({ source }) =>
+    source.split('; ').some((cited) => bug.reports.includes(cited)),
+  );
+  return (
+    <div role="note" className="bug-note">
+      <Info size={14} className="shrink-0 text-ink-3 max-sm:hidden" aria-hidden="true" />
+      <p>
+        {words().noBrokenRun(why)}{' '}
+        {elsewhere !== undefined && (
+          <button
+            type="button"
+            onClick={() => page.openFragment(`#/${elsewhere.story}?break=${elsewhere.id}`)}
+          >
+            {words().seeElsewhere}
+          </button>
+        )}
+      </p>
+      <NextBug bug={bug} />
+    </div>
+  );
+}
+
+export function NextBug({ bug }: { bug: RealBug }) {
+  const page = usePage();
+  return (
+    <button type="button" className="btn btn-ink" onClick={() => page.openFragment(bugHref(bugAfter(bug)))}>
+      {words().next}
+    </button>
+  );
+}
+
+/** Plays the story as it is written, which is with the bug's rule. */
+export function PlayFixed({ bug: { story, rule } }: { bug: RealBug }) {
+  const page = usePage();
+  return (
+    <button type="button" className="btn" onClick={() => page.openStory(story)}>
+      {rule?.initially === 'off' ? words().playOwnFix : words().playFixed}
+    </button>
+  );
+}
