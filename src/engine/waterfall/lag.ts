@@ -14,13 +14,18 @@ const ORDINARY: ReadonlySet<CauseStatement[0]> = new Set([
 ]);
 const UNEXPLAINED = { says: ['cause.unknown'], chain: [], isFailure: false } as const;
 
+/** The usual lag takes the pieces of the lowest rank first. */
+function rank({ says }: Hold): number {
+  if (says === UNEXPLAINED.says) return 0;
+  return ORDINARY.has(says[0]) ? 1 : 2;
+}
+
 /**
  * A lag is the wait of the oldest change that has not arrived. This divides that wait into the usual lag, and what was in the way.
  * The usual lag takes the time in which nothing was, and then the earliest.
  */
 export function lagRows(track: Track, to: SimTime, lagUs: number): LagRow[] {
   const pieces = piecesOf(track, to - lagUs, to);
-  const rank = ({ says }: Hold) => (says === UNEXPLAINED.says ? 0 : ORDINARY.has(says[0]) ? 1 : 2);
   const idleUs = durationOf(pieces.filter((piece) => rank(piece) === 0));
   const usualUs = track.usualUs(to);
   // Peaks vary, and a sample comes late. Neither deserves a row.

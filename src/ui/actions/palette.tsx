@@ -35,10 +35,20 @@ export function Palette() {
   return <ChoiceList choices={choices} placeholder={say.palette.placeholder} onTyped={run} onClose={close} />;
 }
 
+/** What a waterfall can explain of the run so far. */
+function questionsOf({ store, controller }: Page): (readonly [words: string, run: () => void])[] {
+  const { frame, cursor } = store.getState();
+  const { explainSlowest, explainLag } = say.story.chart;
+  if (!canExplain(store.getState())) return [];
+  const write = [explainSlowest, () => void explainSlowestWrite(controller, 0, cursor)] as const;
+  const lag = [explainLag, () => void explainWorstLag(controller, 0, cursor, null)] as const;
+  return frame?.outcome.delivery.length === 0 ? [write] : [write, lag];
+}
+
 /** The selection's own actions come first. */
 function makeEntries(page: Page, close: () => void): readonly Choice[] {
   const { store, controller } = page;
-  const { frame, selection, cursor } = store.getState();
+  const { frame, selection } = store.getState();
   const take = (offer: Offer) => {
     close();
     takeOffer(page, offer);
@@ -77,26 +87,7 @@ function makeEntries(page: Page, close: () => void): readonly Choice[] {
     plain('messages', say.palette.previousMessage, '[', () => void selectMessage(controller, -1)),
     plain('time', say.timeline.stepBack, ',', () => void controller.stepBack()),
     plain('time', say.timeline.toNewest, 'End', () => void controller.seek(store.getState().newest)),
-    ...(canExplain(store.getState())
-      ? [
-          plain(
-            'go',
-            say.story.chart.explainSlowest,
-            '',
-            () => void explainSlowestWrite(controller, 0, cursor),
-          ),
-          ...(frame?.outcome.delivery.length === 0
-            ? []
-            : [
-                plain(
-                  'go',
-                  say.story.chart.explainLag,
-                  '',
-                  () => void explainWorstLag(controller, 0, cursor, null),
-                ),
-              ]),
-        ]
-      : []),
+    ...questionsOf(page).map(([words, run]) => plain('go', words, '', run)),
     ...others.filter(matters).map((offer) => choiceOf(offer, take)),
     ...(frame === null ? [] : declaredChoices(take, ask)),
     ...TOOLS.map((id) =>

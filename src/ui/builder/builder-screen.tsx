@@ -71,10 +71,24 @@ export function BuilderScreen({ from }: { from: BuilderStart }) {
   );
 }
 
+function WhyButton() {
+  const { store } = usePage();
+  const { session } = useBuilder();
+  if (!useUi(isBroken)) return null;
+  return (
+    <button
+      type="button"
+      className="btn btn-ink max-sm:px-2"
+      onClick={() => void session.settled().then(() => showBroken(store, WHY))}
+    >
+      {say.breaking.why}
+    </button>
+  );
+}
+
 function Header() {
   const page = usePage();
   const { session, undo, redo } = useBuilder();
-  const hasBroken = useUi(isBroken);
   const [showsJson, setShowsJson] = useState(false);
   // A narrow header has room only for the title, Menu and Copy link.
   const isWide = useWindowSize().w >= 1_000;
@@ -147,15 +161,7 @@ function Header() {
       >
         {say.layouts.tryEveryFailure}
       </button>
-      {hasBroken && (
-        <button
-          type="button"
-          className="btn btn-ink max-sm:px-2"
-          onClick={() => void session.settled().then(() => showBroken(page.store, WHY))}
-        >
-          {say.breaking.why}
-        </button>
-      )}
+      <WhyButton />
     </>
   );
   return (

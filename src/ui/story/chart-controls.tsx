@@ -55,8 +55,8 @@ export function ChartControls({
   const { medianUs, slowestUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
   const { point: pointAt, lineAt, tip } = useCommandName(state, box, painter.window);
   const pickAt = (point: Point, isTouch: boolean) => {
-    const [write, lag] = [painter.writeAt(point), painter.peakAt(point)];
-    const ref = (lag && refTo.lag(lag)) ?? (write && refTo.write(write));
+    const [write, peak] = [painter.writeAt(point), painter.peakAt(point)];
+    const ref = (peak && refTo.lag(peak)) ?? (write && refTo.write(write));
     if (ref !== undefined && canExplain(state)) return () => explain(controller, ref);
     if (write?.op === 'txn') return () => void controller.followTxnOf(write);
     // A finger cannot hover, and a seek would take what followed the command off the chart.

@@ -34,9 +34,9 @@ export function useCommandName({ marks, commands, cursor }: UiState, box: Rect, 
       );
     },
     tip: (
-      <span role="status" className="chart-command" style={style}>
+      <output className="chart-command" style={style}>
         {words}
-      </span>
+      </output>
     ),
   };
 }

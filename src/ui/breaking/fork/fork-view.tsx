@@ -7,11 +7,11 @@ import { tellRule } from '../../strings/index.ts';
 import { useWindowSize } from '../../widgets/use-venue.ts';
 import type { Both } from '../run-both.ts';
 import { Arrows } from './arrows.tsx';
-import { LEAD_IN_PX, NAMES_PX } from './history-layout.ts';
-import { HistoryPicture } from './history-picture.tsx';
+import { LEAD_IN_PX, NAMES_PX } from './history/extents.ts';
+import { HistoryPicture } from './history/history-picture.tsx';
 import { misorderedIn } from './misordered.ts';
 import { moment, tellFork, words, type ToldCard } from './tell-fork.ts';
-import { tellHistory } from './tell-history.ts';
+import { tellHistory } from './history/tell-history.ts';
 import { useSteps } from './use-steps.ts';
 import './fork.css';
 
@@ -44,7 +44,8 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
     0,
     cards.findIndex(({ isStep }) => isStep),
   );
-  const layout = both.halves !== null ? 'row' : race !== null && isWide ? 'race' : 'lanes';
+  const alone = race !== null && isWide ? 'race' : 'lanes';
+  const layout = both.halves === null ? alone : 'row';
   const size = {
     '--cards': Math.max(1, cards.length),
     '--lanes': Math.max(1, lanes.length),

@@ -19,7 +19,8 @@ export const history: HistoryWords = {
           if (says[3] !== 'one') return `cut off from ${n.otherEnd(says)}`;
           return `nothing passes ${says[1] === n.who ? 'to' : 'from'} ${n.otherEnd(says)}`;
         case 'fault.link-slow':
-          return `slow link ${says[3] !== 'one' ? 'with' : says[1] === n.who ? 'to' : 'from'} ${n.otherEnd(says)}`;
+          if (says[3] !== 'one') return `slow link with ${n.otherEnd(says)}`;
+          return `slow link ${says[1] === n.who ? 'to' : 'from'} ${n.otherEnd(says)}`;
         case 'fault.worker-stalled':
           return `${says[2]} worker stalls`;
         case 'fault.disk-stalled':

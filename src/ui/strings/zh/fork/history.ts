@@ -21,7 +21,8 @@ export const history: HistoryWords = {
           if (says[3] !== 'one') return `与 ${n.otherEnd(says)} 断开`;
           return `${says[1] === n.who ? '发往' : '来自'} ${n.otherEnd(says)} 的消息不通`;
         case 'fault.link-slow':
-          return `${says[3] !== 'one' ? '与' : says[1] === n.who ? '发往' : '来自'} ${n.otherEnd(says)} 的链路变慢`;
+          if (says[3] !== 'one') return `与 ${n.otherEnd(says)} 的链路变慢`;
+          return `${says[1] === n.who ? '发往' : '来自'} ${n.otherEnd(says)} 的链路变慢`;
         case 'fault.worker-stalled':
           return `${says[2]} 线程卡住`;
         case 'fault.disk-stalled':

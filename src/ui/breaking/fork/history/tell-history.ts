@@ -1,6 +1,6 @@
-import { samePlain } from '../../../base/same.ts';
-import { isSlow } from '../../../model/fork.ts';
-import type { Card, CardKind, Fork } from '../../../model/fork.ts';
+import { samePlain } from '../../../../base/same.ts';
+import { isSlow } from '../../../../model/fork.ts';
+import type { Card, CardKind, Fork } from '../../../../model/fork.ts';
 import type {
   Bar,
   Difference,
@@ -9,12 +9,12 @@ import type {
   MarkEvent,
   Overlap,
   StateId,
-} from '../../../model/history.ts';
-import type { ProcessId } from '../../../model/ids.ts';
-import type { SimTime } from '../../../model/time.ts';
-import { brief } from '../../strings/format.ts';
-import type { BarNames, Names } from '../../strings/fork-words.ts';
-import { laneName, shortened, words } from './tell-fork.ts';
+} from '../../../../model/history.ts';
+import type { ProcessId } from '../../../../model/ids.ts';
+import type { SimTime } from '../../../../model/time.ts';
+import { brief } from '../../../strings/format.ts';
+import type { BarNames, Names } from '../../../strings/fork-words.ts';
+import { laneName, shortened, words } from '../tell-fork.ts';
 
 /** How a bar is drawn. What is `owed` should have happened by now. */
 export type Look = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
@@ -113,7 +113,8 @@ export function tellHistory(fork: Fork, history: History, names: Names): ToldHis
     const place = own >= 0 ? own : ended;
     const isHarm = card === cards.length - 1 && origin.at - at <= AT_ONCE_US;
     const bar = label === '' && place >= 0 ? bars.findIndex(({ places }) => places.includes(place)) : null;
-    return { lane: process, at, card, label, bar, look: isStep ? 'step' : isHarm ? 'harm' : 'event' };
+    const look = isHarm ? 'harm' : 'event';
+    return { lane: process, at, card, label, bar, look: isStep ? 'step' : look };
   });
   const tellDifference = (each: Difference): Pick<ToldMark, 'lane' | 'at' | 'look' | 'label'> | undefined => {
     if (each.is === 'event') return { ...each, look: 'saved', label: markOf(each.event) };

@@ -1,9 +1,11 @@
 import { useMemo, useRef } from 'react';
-import type { Rect } from '../../base/geometry.ts';
-import { useSize } from '../../widgets/layer.tsx';
-import { DOT_PX, FONT, layoutHistory, NAMES_PX } from './history-layout.ts';
-import type { HistoryLayout, Label } from './history-layout.ts';
-import { words } from './tell-fork.ts';
+import type { Rect } from '../../../base/geometry.ts';
+import { useSize } from '../../../widgets/layer.tsx';
+import { DOT_PX, FONT, NAMES_PX } from './extents.ts';
+import { layoutHistory } from './layout.ts';
+import type { HistoryLayout } from './layout.ts';
+import type { Label } from './rows.ts';
+import { words } from '../tell-fork.ts';
 import type { ToldHistory } from './tell-history.ts';
 import './history.css';
 
@@ -12,7 +14,7 @@ const LANE_PX = 32;
 
 /** A lane for each process, with its states as bars and its messages as arrows. It shows the first `shown` steps. */
 export function HistoryPicture({ told, shown }: { told: ToldHistory; shown: number }) {
-  const frame = useRef<HTMLDivElement>(null);
+  const frame = useRef<HTMLElement>(null);
   const { w, h } = useSize(frame);
   const layout = useMemo(() => (w === 0 ? null : layoutHistory(told, w, h)), [told, w, h]);
   const least = useMemo(
@@ -25,20 +27,13 @@ export function HistoryPicture({ told, shown }: { told: ToldHistory; shown: numb
     )
     .join(' ');
   return (
-    <div ref={frame} className="history" style={{ minHeight: least }}>
+    <figure ref={frame} className="history" aria-label={name} style={{ minHeight: least }}>
       {layout !== null && (
-        <svg
-          width={w}
-          height={layout.height}
-          role="img"
-          aria-label={name}
-          fontSize={FONT.px}
-          fontWeight={FONT.weight}
-        >
+        <svg width={w} height={layout.height} aria-hidden="true" fontSize={FONT.px} fontWeight={FONT.weight}>
           <Lanes {...{ told, layout, shown }} />
         </svg>
       )}
-    </div>
+    </figure>
   );
 }
 

@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../model/ids.ts';
-import { US_PER_S } from '../../../model/time.ts';
-import type { SimTime } from '../../../model/time.ts';
+import type { ProcessId } from '../../../../model/ids.ts';
+import { US_PER_S } from '../../../../model/time.ts';
+import type { SimTime } from '../../../../model/time.ts';
 import type { ToldHistory } from './tell-history.ts';
 
 /** Gaps that are much shorter than this look alike. */

@@ -1,0 +1,109 @@
+import { textWidth } from '../../../base/text-width.ts';
+import type { ToldHistory, ToldMark } from './tell-history.ts';
+import { timeColumns } from './time-columns.ts';
+
+/** The room for the lanes' names, and for what began before the first step. */
+export const NAMES_PX = 104;
+export const LEAD_IN_PX = 64;
+/** From a column's edge to its step. */
+const STEP_PX = 20;
+export const DOT_PX = 10;
+export const PADDING_PX = 7;
+/** A state that goes on reaches this far past the harm. */
+export const OPEN_PX = 16;
+export const FONT = { px: 12.5, weight: 600 };
+
+/** From left to right: a bar or a mark, its words, and all that it takes. */
+export interface Extent {
+  readonly shape: readonly [number, number];
+  readonly text: readonly [number, number];
+  readonly reach: readonly [number, number];
+}
+
+export const widthOf = (words: string) => (words === '' ? 0 : textWidth(words, FONT));
+
+/** Places the steps, bars and marks of a history from left to right. */
+export function extentsOf(told: ToldHistory, width: number) {
+  const columnPx = (width - NAMES_PX - LEAD_IN_PX) / Math.max(1, told.moments.length);
+  const steps = told.moments.map((_, i) => NAMES_PX + LEAD_IN_PX + i * columnPx + STEP_PX);
+  const xOf = timeColumns(told, NAMES_PX, steps, width - OPEN_PX - 8);
+  const dotX = ({ card, at }: ToldMark) => steps[card ?? -1] ?? xOf(at);
+  const barExtents = told.bars.map((bar, i) => {
+    const own = told.marks.filter((mark) => mark.bar === i);
+    const x0 = steps[own.find(({ at }) => at === bar.from)?.card ?? -1] ?? xOf(bar.from, bar.lane);
+    const x1 =
+      bar.to === null
+        ? Math.max(xOf(told.end), steps.at(-1) ?? 0) + OPEN_PX
+        : Math.max(x0 + 3, xOf(bar.to, bar.lane));
+    return barExtent([x0, x1], own.map(dotX), widthOf(bar.label), width);
+  });
+  // A dot without words needs no row of its own where a bar of its lane has room for it.
+  const hostOf = (mark: ToldMark) => {
+    const x = dotX(mark);
+    const hasRoom = ({ shape, text }: Extent) =>
+      shape[0] < x && x <= shape[1] && (x + DOT_PX < text[0] || x - DOT_PX > text[1]);
+    const host = barExtents.findIndex(
+      (extent, i) => told.bars[i]?.lane === mark.lane && told.bars[i].look !== 'fault' && hasRoom(extent),
+    );
+    return mark.bar ?? (mark.label === '' && host >= 0 ? host : null);
+  };
+  const hosted = told.marks.map((mark) => ({ ...mark, bar: hostOf(mark) }));
+  const markExtents = told.marks.map((mark) => markExtent(dotX(mark), widthOf(mark.label), width));
+  const savedExtents = told.saved.map((mark) =>
+    markExtent(
+      Math.max(dotX(mark), steps[told.moments.findIndex(({ isStep }) => isStep)] ?? 0),
+      widthOf(mark.label),
+      width,
+    ),
+  );
+  return { steps, xOf, hosted, barExtents, markExtents, savedExtents };
+}
+
+/** Its words stand inside it, clear of its dots; or else after it, or before it. */
+function barExtent(
+  shape: readonly [number, number],
+  dots: readonly number[],
+  w: number,
+  width: number,
+): Extent {
+  const [x0, x1] = shape;
+  const hasDotAt = (x: number) => dots.some((dot) => Math.abs(dot - x) < DOT_PX);
+  const [lead, trail] = [hasDotAt(x0) ? DOT_PX : 0, hasDotAt(x1) ? DOT_PX : 0];
+  const inside = x0 + lead + PADDING_PX;
+  const after = Math.max(x1 + trail, x0 + lead) + PADDING_PX + 3;
+  const beside = after + w <= width - 4 ? after : x0 - lead - PADDING_PX - w;
+  const left = inside + w + PADDING_PX + trail <= x1 ? inside : beside;
+  // Bars may follow each other without a gap, but words need room.
+  return {
+    shape,
+    text: [left, left + w],
+    reach: [
+      Math.min(x0 - lead + 2, left - 4),
+      Math.max(x1 + trail - 2, left + w + (left > x1 ? PADDING_PX : 0)),
+    ],
+  };
+}
+
+/** A pill begins at its dot, or at the edge ends there. */
+function markExtent(x: number, w: number, width: number): Extent {
+  const length = w === 0 ? 2 * DOT_PX : 2 * DOT_PX + w + 2 * PADDING_PX;
+  const isFlipped = x - DOT_PX + length > width - 2;
+  const x0 = isFlipped ? x + DOT_PX - length : x - DOT_PX;
+  const left = x0 + (isFlipped ? PADDING_PX + 2 : 2 * DOT_PX + PADDING_PX - 2);
+  return { shape: [x0, x0 + length], text: [left, left + w], reach: [x0 - 3, x0 + length + 3] };
+}
+
+/** Gives each the first row that has room for it, and returns the number of rows. */
+export function pack(rows: Map<Extent, number>, extents: readonly Extent[]): number {
+  const placed: Extent[] = [];
+  for (const extent of extents) {
+    const clashing = placed.filter(({ reach }) => reach[0] < extent.reach[1] && extent.reach[0] < reach[1]);
+    // What takes over from a bar goes on in its row or below, so that it seems to follow no other.
+    const before = placed.findLast(({ shape }) => shape[1] === extent.shape[0]);
+    let row = before === undefined ? 0 : (rows.get(before) ?? 0);
+    while (clashing.some((other) => rows.get(other) === row)) row++;
+    rows.set(extent, row);
+    placed.push(extent);
+  }
+  return Math.max(0, ...extents.map((extent) => rows.get(extent) ?? 0)) + 1;
+}

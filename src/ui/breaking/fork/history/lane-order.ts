@@ -1,0 +1,24 @@
+import type { ToldHistory } from './tell-history.ts';
+
+const USUAL_ORDER = ['client', 'reader', 'pd', 'store', 'capture', 'etcd'];
+
+/** Clients first and targets last, unless another order makes arrows and overlaps shorter. */
+export function orderedLanes({ lanes, flights, overlaps: clashes, bars }: ToldHistory): ToldHistory['lanes'] {
+  type Lanes = ToldHistory['lanes'];
+  const rankOf = (id: string) => USUAL_ORDER.findIndex((start) => id.startsWith(start)) >>> 0;
+  const usual = lanes.toSorted((a, b) => rankOf(a.id) - rankOf(b.id) || (a.id < b.id ? -1 : 1));
+  const ties = [
+    ...flights.map(({ from, to }) => [from, to]),
+    ...clashes.map((each) => each.bars.map((i) => bars[i]?.lane)),
+  ];
+  const costOf = (order: Lanes) => {
+    const placeOf = (lane: string | undefined) => order.findIndex(({ id }) => id === lane);
+    const moved = order.reduce((sum, lane, i) => sum + Math.abs(usual.indexOf(lane) - i), 0);
+    return ties.reduce((sum, [a, b]) => sum + Math.abs(placeOf(a) - placeOf(b)), 0.3 * moved);
+  };
+  const ordersOf = (rest: Lanes): Lanes[] =>
+    rest.length < 2
+      ? [rest]
+      : rest.flatMap((lane) => ordersOf(rest.filter((each) => each !== lane)).map((more) => [lane, ...more]));
+  return ordersOf(usual).reduce((best, each) => (costOf(each) < costOf(best) ? each : best));
+}

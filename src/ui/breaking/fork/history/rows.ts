@@ -1,0 +1,105 @@
+import type { ProcessId } from '../../../../model/ids.ts';
+import { clamp, rect } from '../../../base/geometry.ts';
+import type { Point, Rect } from '../../../base/geometry.ts';
+import { DOT_PX, extentsOf, pack } from './extents.ts';
+import type { Extent } from './extents.ts';
+import { orderedLanes } from './lane-order.ts';
+import type { ToldBar, ToldHistory, ToldMark } from './tell-history.ts';
+import type { XOf } from './time-columns.ts';
+
+const ROW_PX = { least: 21, most: 36 };
+const LANE_GAP_PX = 4;
+const LANE_PADDING_PX = 5;
+const WORDS_PX = 10;
+
+export interface Label {
+  readonly words: string;
+  readonly box: Rect;
+}
+
+/** The lanes of a history, with its bars and marks. */
+export interface Rows {
+  readonly height: number;
+  readonly xOf: XOf;
+  readonly steps: readonly number[];
+  readonly lanes: readonly { readonly id: ProcessId; readonly name: string; readonly box: Rect }[];
+  /** The middle of each gap between lanes that has room for words. */
+  readonly gaps: readonly number[];
+  readonly bars: readonly (ToldBar & {
+    readonly box: Rect;
+    readonly text: Label;
+    readonly isInside: boolean;
+  })[];
+  readonly marks: readonly (ToldMark & { readonly dot: Point; readonly box: Rect; readonly text: Label })[];
+  /** The green strip; null if the rule changes nothing that can be drawn. */
+  readonly saved: { readonly box: Rect; readonly marks: Rows['marks'] } | null;
+}
+
+/** Gives each lane as many rows as keep its labels apart. They fill the `room`, and exceed it if they must. */
+export function rowsOf(told: ToldHistory, width: number, room: number): Rows {
+  const { steps, xOf, hosted, barExtents, markExtents, savedExtents } = extentsOf(told, width);
+  const lanes = orderedLanes(told);
+  const rows = new Map<Extent, number>();
+  const counts = lanes.map(({ id }) =>
+    pack(rows, [
+      ...barExtents.filter((_, i) => told.bars[i]?.lane === id),
+      ...markExtents.filter((_, i) => hosted[i]?.lane === id && hosted[i].bar === null),
+    ]),
+  );
+  const savedRows = savedExtents.length === 0 ? 0 : pack(rows, savedExtents);
+  const total = counts.reduce((sum, count) => sum + count, savedRows);
+  // The words of an overlap stand in a wider gap, below the upper of its lanes.
+  const laneOf = (bar: number) => lanes.findIndex(({ id }) => id === told.bars[bar]?.lane);
+  const widened = new Set(told.overlaps.map((each) => Math.min(...each.bars.map(laneOf))));
+  const gapsPx = (lanes.length + Math.sign(savedRows)) * LANE_GAP_PX + widened.size * WORDS_PX;
+  const rowPx = clamp(
+    (room - gapsPx - LANE_PADDING_PX * (lanes.length + 1)) / total,
+    ROW_PX.least,
+    ROW_PX.most,
+  );
+  const sparePx = clamp(
+    (room - gapsPx - rowPx * total - LANE_PADDING_PX) / lanes.length,
+    LANE_PADDING_PX,
+    90,
+  );
+  const barPx = Math.min(26, rowPx - 3);
+  let y = 0;
+  const strip = (count: number, spare: number, isWidened = false) => {
+    const box = rect(0, y, width, count * rowPx + spare);
+    y += box.h + LANE_GAP_PX + (isWidened ? WORDS_PX : 0);
+    return { box, top: box.y + spare / 2 };
+  };
+  const bands = lanes.map((lane, i) => ({ ...lane, ...strip(counts[i] ?? 1, sparePx, widened.has(i)) }));
+  const green = savedRows === 0 ? null : strip(savedRows, LANE_PADDING_PX);
+  const bandOf = (lane: ProcessId) =>
+    bands.find(({ id }) => id === lane) ?? { box: rect(0, 0, 0, 0), top: 0 };
+  const place = (extent: Extent, words: string, top: number, row = rows.get(extent) ?? 0) => {
+    const across = ([x0, x1]: readonly [number, number]) =>
+      rect(x0, top + (row + 0.5) * rowPx - barPx / 2, x1 - x0, barPx);
+    return { box: across(extent.shape), text: { words, box: across(extent.text) } };
+  };
+  const bars = told.bars.flatMap((bar, i) => {
+    const extent = barExtents[i];
+    if (extent === undefined) return [];
+    return {
+      ...bar,
+      ...place(extent, bar.label, bandOf(bar.lane).top),
+      isInside: extent.text[0] >= extent.shape[0] && extent.text[1] <= extent.shape[1],
+    };
+  });
+  const placeMark = (mark: ToldMark, extent: Extent | undefined, top: number) => {
+    if (extent === undefined) return [];
+    const placed = place(extent, mark.label, top, rows.get(barExtents[mark.bar ?? -1] ?? extent));
+    const x = extent.text[0] > extent.shape[0] + DOT_PX ? extent.shape[0] + DOT_PX : extent.shape[1] - DOT_PX;
+    return { ...mark, ...placed, dot: { x, y: placed.box.y + barPx / 2 } };
+  };
+  const marks = hosted.flatMap((mark, i) => placeMark(mark, markExtents[i], bandOf(mark.lane).top));
+  const saved = green && {
+    box: green.box,
+    marks: told.saved.flatMap((mark, i) => placeMark(mark, savedExtents[i], green.top)),
+  };
+  const gaps = bands.flatMap(({ box }, i) =>
+    widened.has(i) ? box.y + box.h + (LANE_GAP_PX + WORDS_PX) / 2 : [],
+  );
+  return { height: y - LANE_GAP_PX, xOf, steps, lanes: bands, gaps, bars, marks, saved };
+}
