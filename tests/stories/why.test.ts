@@ -83,6 +83,17 @@ test('a subscription to another Region gets no card', async () => {
   expect(lines.join('\n')).not.toMatch(/subscribes to Region [2-6]/);
 }, 120_000);
 
+test('where several stores lack a rule, the step is that of the store in the harm', async () => {
+  const scenario = own(storyOf('first-light', { commands: [], untilUs: 2_000_000 }), ['R-FLUSH-LEADER']);
+  const { fork, lines } = await why(scenario);
+  const store = /the log of store (\d+)/.exec(lines.at(-1) ?? '')?.[1];
+  expect(fork.cards.map(({ process, isStep }) => [process, isStep])).toEqual([
+    [`store-${store}`, true],
+    [`store-${store}`, false],
+  ]);
+  expect(fork.ending).toBe('later');
+});
+
 test('a violation without a headline of its own names its guarantee', async () => {
   const { lines } = await why(own(storyOf('hot-region', { untilUs: 2_000_000 }), ['R-LOCK-BEFORE-TS']));
   expect(lines[0]).toMatch(/^Without the rule, this no longer holds: [A-Z]\w* .{12,}\.$/);

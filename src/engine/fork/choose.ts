@@ -3,7 +3,7 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { Concerns } from './concerns.ts';
 import { elsewhereThan, isTurningPoint, OF_STEP, relevanceTo } from './relevance.ts';
 import type { Found } from './search.ts';
-import { ofKind, type Shown } from './lookups.ts';
+import { namedWrite, ofKind, type Shown } from './lookups.ts';
 import { witnessesOf } from './witnesses.ts';
 
 /** The rule's step is one of them. */
@@ -25,7 +25,10 @@ export function choose(
   areFaultsNeeded: boolean,
 ): Chosen {
   const past = pastOf(broken.records, origin);
-  const evidence = witnessesOf(origin.says).flatMap((witness) => witness(past));
+  const witnesses = witnessesOf(origin.says);
+  const evidence = (witnesses.length > 0 ? witnesses : [namedWrite(origin.says)]).flatMap((witness) =>
+    witness(past),
+  );
   const relevance = relevanceTo(evidence, step?.by ?? '');
   const isElsewhere = elsewhereThan(evidence, past);
   const isOfStep = ({ item }: TraceRecord) => item === step?.item;

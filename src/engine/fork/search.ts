@@ -1,4 +1,5 @@
 import { AssertionError, must } from '../../base/assert.ts';
+import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isOfLeases } from './history/states.ts';
@@ -75,22 +76,38 @@ export function* findStep(
   }
 
   let left = 0.6;
-  function* isSaved(trial: Trial, until: SimTime): Work<boolean> {
+  function* isSaved(trial: Trial, until: SimTime, store?: StoreId): Work<boolean> {
     left *= 0.85;
     try {
-      while (!trial.violates(checks) && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
+      while (!trial.violates(checks, store) && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
     } catch (error) {
       // A server may assert what its rule ensures, and find state from before the switch. That confirms no step.
       if (error instanceof AssertionError && trial.onFrom > 0) return false;
       throw error;
     }
-    return !trial.violates(checks);
+    return !trial.violates(checks, store);
   }
   const forkAt = ({ step }: Consultation) =>
     must(
       keyframes.findLast(({ steps }) => steps <= step),
       'keyframe',
     ).fork(step);
+
+  /** Several stores may each lack the rule and each break the check. Then the step that saves them all may be another's than the origin's. */
+  function* stepOfCulprit(step: Consultation): Work<Pick<Found, 'step' | 'saved'> | null> {
+    const store = first.culprit(checks);
+    const later = broken.consultations.filter((each) => each.step > step.step && isOfStore(each, store));
+    if (later.length === 0 || isOfStore(step, store)) return null;
+    const without = forkAt({ ...step, step: step.step + 1 });
+    yield* isSaved(without, Infinity);
+    if (!isOfStore(step, without.culprit(checks))) return null;
+    const own = later[yield* lastThat(later, (each) => isSaved(forkAt(each), harmAt + GRACE_US, store))];
+    if (own === undefined) return null;
+    const trial = forkAt(own);
+    const saved = new Recording(trial, harmAt + GRACE_US, probesLeases);
+    yield* isSaved(trial, harmAt + GRACE_US, store);
+    return { step: own, saved };
+  }
 
   let candidates = broken.consultations;
   let putOff: Pick<Found, 'step' | 'saved'> | null = null;
@@ -101,7 +118,12 @@ export function* findStep(
     if (step === undefined) break;
     const trial = forkAt(step);
     const saved = new Recording(trial, harmAt + GRACE_US, probesLeases);
-    if (yield* isSaved(trial, Infinity)) return { broken, step, saved, ending: endingOf(trial) };
+    if (yield* isSaved(trial, Infinity)) {
+      const own = yield* stepOfCulprit(step);
+      return own === null
+        ? { broken, step, saved, ending: endingOf(trial) }
+        : { broken, ...own, ending: 'later' };
+    }
     putOff ??= { step, saved };
     candidates = candidates.slice(0, index);
   }
@@ -113,6 +135,8 @@ export function* findStep(
   // Something else breaks the same check later, such as a second rule that is off.
   return { ...failed, ...putOff, ending: 'later' };
 }
+
+const isOfStore = ({ by }: Consultation, store: StoreId) => by.endsWith(`store-${store}`);
 
 const endingOf = ({ isClean }: Trial) => (isClean ? 'clean' : 'spared');
 

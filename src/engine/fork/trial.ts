@@ -1,6 +1,7 @@
 import { assert } from '../../base/assert.ts';
 import type { RuleSwitch, RunRules } from '../../model/config.ts';
 import type { Harm } from '../../model/fork.ts';
+import type { StoreId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { judgesOf } from '../analysis/analysis.ts';
@@ -82,8 +83,16 @@ export class Trial {
     return copy;
   }
 
-  violates(checks: readonly string[]): boolean {
-    return this.judges.violations.some(({ check }) => checks.includes(check));
+  /** On any store, unless one is given. */
+  violates(checks: readonly string[], store?: StoreId): boolean {
+    return this.judges.violations.some(
+      (each) => checks.includes(each.check) && each.store === (store ?? each.store),
+    );
+  }
+
+  /** The store of the first violation of these checks; 0 if there is none, or if no single store is to blame. */
+  culprit(checks: readonly string[]): StoreId {
+    return this.judges.violations.find(({ check }) => checks.includes(check))?.store ?? 0;
   }
 
   get hasDamage(): boolean {
