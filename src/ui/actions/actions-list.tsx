@@ -5,6 +5,7 @@ import { CLIENT_REF } from '../narration/client-verb.ts';
 import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
 import type { Verb } from '../narration/verbs.ts';
 import { offersFor } from '../offers/offers.ts';
+import { isRedundant } from '../offers/redundant.ts';
 import { describe } from '../state/describe.ts';
 import type { Point } from '../base/geometry.ts';
 import { usePage } from '../state/context.ts';
@@ -14,12 +15,15 @@ import { say } from '../strings/index.ts';
 import { hasSorter } from '../subjects/sorter-key.ts';
 import { Menu, MenuItem, MenuLabel, MenuSeparator } from '../widgets/menu.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
+import { OfferGroups } from './offer-groups.tsx';
 import { OfferItems } from './offer-items.tsx';
 import { clientVerbsIn, takeVerb } from './take-verb.ts';
 
 const GROUPS = ['messages', 'reads', 'regions', 'processes', 'faults', 'data'] as const;
 /** A narrower window may have no room for the menu on either side of the pointer. */
 const BESIDE_MIN_PX = 860;
+/** A list of more actions than this would scroll on a laptop, so they are grouped. */
+const LISTED_MAX = 7;
 
 interface Props {
   readonly target: EntityRef;
@@ -44,13 +48,14 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
     (a, b) => GROUPS.indexOf(a.group) - GROUPS.indexOf(b.group),
   );
   const name = named(describe(frame, target)?.name ?? '');
+  const isGrouped = verbs.length + offers.filter((offer) => !isRedundant(offer, frame)).length > LISTED_MAX;
   return (
     <Menu
       label={say.menu.title(name)}
       place={{ position: 'fixed', left: at.x, top: at.y }}
       byKeyboard={byKeyboard}
-      side={side ?? (window.innerWidth < BESIDE_MIN_PX ? 'bottom' : 'right')}
-      className="offer-menu"
+      side={side ?? (isGrouped || window.innerWidth < BESIDE_MIN_PX ? 'bottom' : 'right')}
+      className={isGrouped ? 'grouped-menu' : 'offer-menu'}
       onClose={onClose}
     >
       {verbs.map((verb) => (
@@ -68,7 +73,9 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
         </MenuItem>
       ))}
       {verbs.length > 0 && <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />}
-      <MenuLabel className="px-[9px] pt-1 pb-[6px] text-2xs font-semibold text-ink-3">{name}</MenuLabel>
+      <MenuLabel className="menu-subject px-[9px] pt-1 pb-[6px] text-2xs font-semibold text-ink-3">
+        {name}
+      </MenuLabel>
       {!isZone(target) && (
         <MenuItem
           className="menu-item"
@@ -98,7 +105,7 @@ export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side
         </MenuItem>
       )}
       {offers.length > 0 && <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />}
-      <OfferItems offers={offers} />
+      {isGrouped ? <OfferGroups offers={offers} frame={frame} /> : <OfferItems offers={offers} />}
     </Menu>
   );
 }

@@ -8,49 +8,94 @@ import { useRealIds } from '../widgets/use-ids.ts';
 import { useJudged } from './judge.ts';
 import { takeOffer } from './take-offer.ts';
 
-/** The rows of an `offer-menu`. They stay those of the moment when it opened; only the engine's verdicts change. */
-export function OfferItems({ offers: given }: { offers: readonly Offer[] }) {
-  const page = usePage();
-  const named = useRealIds();
+export interface OfferRow {
+  readonly key: string;
+  readonly offer: Offer;
+  readonly isOmitted: boolean;
+  readonly isJudged: boolean;
+}
+
+/** The rows stay those of the moment when the menu opened; only the engine's verdicts change. */
+export function useOfferRows(given: readonly Offer[]): readonly OfferRow[] {
+  const { store } = usePage();
   const [offers] = useState(given);
   const judged = useJudged(offers);
-  const [{ frame }] = useState(() => page.store.getState());
-  const omitted = offers.map((offer) => frame !== null && isRedundant(offer, frame));
-  return (judged ?? offers).map((offer, i) => {
-    const key = JSON.stringify(offer.action) + offer.words;
-    const data = {
-      'data-action': isReady(offer) ? JSON.stringify(offer.action) : undefined,
-      'data-formerly': named(formerWords(offer)),
-    };
-    const reason = offer.impossible !== '' && (
-      <span className="truncate text-2xs leading-[14px]">{named(offer.impossible)}</span>
-    );
-    // The demo driver takes the first row that has its words. It must find this one in its place, and learn why it is refused.
-    if (omitted[i] === true)
-      return (
-        reason && (
-          <div key={key} hidden data-omitted="" {...data}>
-            {named(offer.words)}
-            {reason}
-          </div>
-        )
-      );
-    const above = offers.findLast((_, place) => place < i && omitted[place] === false) ?? offer;
+  const [{ frame }] = useState(() => store.getState());
+  return offers.map((offer, i) => ({
+    key: JSON.stringify(offer.action) + offer.words,
+    offer: judged?.[i] ?? offer,
+    isOmitted: frame !== null && isRedundant(offer, frame),
+    isJudged: judged !== null,
+  }));
+}
+
+/** The rows of an `offer-menu`, one below the other. */
+export function OfferItems({ offers }: { offers: readonly Offer[] }) {
+  const rows = useOfferRows(offers);
+  return rows.map((row, i) => {
+    const above = rows.findLast(({ isOmitted }, place) => place < i && !isOmitted) ?? row;
     return (
-      <Fragment key={key}>
-        {above.group !== offer.group && <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />}
-        <MenuItem
-          className="menu-item offer-item"
-          {...data}
-          aria-busy={judged === null}
-          disabled={offer.impossible !== ''}
-          title={named(offer.impossible)}
-          onSelect={() => takeOffer(page, offer)}
-        >
-          {named(offer.words)}
-          {reason}
-        </MenuItem>
+      <Fragment key={row.key}>
+        {!row.isOmitted && above.offer.group !== row.offer.group && (
+          <MenuSeparator className="mx-2 my-1 h-px bg-hairline" />
+        )}
+        <OfferItem row={row} />
       </Fragment>
     );
   });
+}
+
+/**
+ * With a `shortName` only that is seen, and the menu shows the rest for the item in focus. So a refused one still takes the focus.
+ * The demo driver reads the words from the first child, and the reason from the only `span`.
+ */
+export function OfferItem({
+  row: { offer, isOmitted, isJudged },
+  shortName,
+  onFocus,
+}: {
+  row: OfferRow;
+  shortName?: string;
+  onFocus?: () => void;
+}) {
+  const page = usePage();
+  const named = useRealIds();
+  const words = named(offer.words);
+  const isRefused = offer.impossible !== '';
+  const isShort = shortName !== undefined;
+  const data = {
+    'data-action': isReady(offer) ? JSON.stringify(offer.action) : undefined,
+    'data-formerly': named(formerWords(offer)),
+  };
+  const reason = isRefused && (
+    <span className={isShort ? 'sr-only' : 'truncate text-2xs leading-[14px]'}>
+      {named(offer.impossible)}
+    </span>
+  );
+  // The demo driver takes the first row that has its words. It must find this one in its place, and learn why it is refused.
+  if (isOmitted)
+    return (
+      reason && (
+        <div hidden data-omitted="" {...data}>
+          {words}
+          {reason}
+        </div>
+      )
+    );
+  return (
+    <MenuItem
+      className={isShort ? 'menu-item' : 'menu-item offer-item'}
+      {...data}
+      aria-busy={!isJudged}
+      aria-disabled={isRefused || undefined}
+      disabled={isRefused && !isShort}
+      title={named(offer.impossible)}
+      onFocus={onFocus}
+      onSelect={(event) => (isRefused ? event.preventDefault() : takeOffer(page, offer))}
+    >
+      {isShort ? <div className="sr-only">{words}</div> : words}
+      {isShort && <div aria-hidden="true">{named(shortName)}</div>}
+      {reason}
+    </MenuItem>
+  );
 }

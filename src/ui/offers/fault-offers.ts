@@ -78,16 +78,18 @@ export function faultOffers(frame: Frame): readonly Offer[] {
   }
   for (const row of frame.processes)
     for (const error of errorsOf(row)) {
-      const words = say.offers.targetError(row.id, nameOfError(error, row.kind) ?? error);
-      offers.push(
-        start(
+      const detail = nameOfError(error, row.kind) ?? error;
+      const words = say.offers.targetError(row.id, detail);
+      offers.push({
+        ...start(
           `${error}-${row.id}`,
           'target-error',
           { process: row.id, error },
           words,
           aboutProcess(frame, row),
         ),
-      );
+        detail,
+      });
     }
   return [...offers, ...healOffers(frame)];
 }

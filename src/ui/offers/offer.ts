@@ -6,6 +6,8 @@ interface Common {
   readonly words: string;
   /** Its words up to release 0.5, where `formerWords` cannot derive them. */
   readonly formerly?: string;
+  /** The part of its words that tells it from offers of its kind, where its action does not have that in words. */
+  readonly detail?: string;
   /** Why it cannot be done, or ''. The engine's refusals are added by `withRefusals`. */
   readonly impossible: string;
   readonly about: readonly EntityRef[];

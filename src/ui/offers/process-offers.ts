@@ -40,17 +40,19 @@ function captureOffers(frame: Frame): readonly Offer[] {
     const about = [refTo.changefeed(id)];
     const moves = spans.flatMap(({ startWords, span, primary }) => {
       const holder = frame.captures.find((row) => row.capture === primary)?.process;
+      const detail = nameOfSpan(frame.tables?.catalogue, span) ?? span;
       return captures
         .filter((to) => clusterOf(to) === clusterOf(holder ?? to))
-        .map((to) =>
-          offer(
+        .map((to) => ({
+          ...offer(
             'processes',
             { do: 'moveSpan', changefeed: id, key: startWords === '−∞' ? '' : startWords, to },
-            say.offers.moveSpan(nameOfSpan(frame.tables?.catalogue, span) ?? span, say.story.process(to)),
+            say.offers.moveSpan(detail, say.story.process(to)),
             [...about, refTo.capture(to), ...(holder === undefined ? [] : [refTo.capture(holder)])],
             to === holder ? say.offers.hasSpan : '',
           ),
-        );
+          detail,
+        }));
     });
     return [
       ...(['pauseChangefeed', 'resumeChangefeed', 'removeChangefeed'] as const).map((kind) =>

@@ -21,7 +21,7 @@ export function readerOffers(frame: Frame): readonly Offer[] {
     const to = (name: string, change: Change) => {
       const already = isSo(reader, change) ? words.already : '';
       const action = { do: 'setReads', reader: reader.id, ...change } as const;
-      return offer('reads', action, words.change(reader.id, name), about, already);
+      return { ...offer('reads', action, words.change(reader.id, name), about, already), detail: name };
     };
     const past = (us: number, isBounded: boolean) =>
       to(stale(us, isBounded), {
@@ -29,15 +29,17 @@ export function readerOffers(frame: Frame): readonly Offer[] {
         stalenessUs: Math.round(us),
         bounded: isBounded ? 'yes' : 'no',
       });
-    const asking = (example: ActionOf['setReads' | 'read'], asks: 'stalenessUs' | 'key', name: string) =>
-      askingOffer(
+    const asking = (example: ActionOf['setReads' | 'read'], asks: 'stalenessUs' | 'key', name: string) => ({
+      ...askingOffer(
         'reads',
         { do: example.do, reader: reader.id },
         asks,
         words.change(reader.id, name),
         about,
         example,
-      );
+      ),
+      detail: name,
+    });
     return [
       ...REPLICA_READS.filter((way) => way !== 'learner' || hasLearners).map((replicaRead) =>
         to(names[replicaRead], { replicaRead, stalenessUs: 0, bounded: 'no' }),

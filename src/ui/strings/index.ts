@@ -11,6 +11,7 @@ import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
 import type { BugWords } from './en/bugs.ts';
 import type { ForkWords } from './en/fork/index.ts';
+import type { MenuWords } from './en/menu.ts';
 import type { WaterfallWords } from './en/waterfall.ts';
 import type { FormWords } from './form-words.ts';
 
@@ -42,6 +43,7 @@ export interface Catalogues {
   readonly waterfall: WaterfallWords;
   readonly form: FormWords;
   readonly bugs: BugWords;
+  readonly menu: MenuWords;
   story(id: string, text: string): string | undefined;
 }
 
@@ -80,7 +82,7 @@ export function tellStory(id: string | undefined, text: string): string {
 }
 
 /** The words of a part that a first visit does not load. So the caller brings the English ones. */
-export function lateWords<Part extends 'bugs' | 'fork' | 'form' | 'waterfall'>(
+export function lateWords<Part extends 'bugs' | 'fork' | 'form' | 'menu' | 'waterfall'>(
   part: Part,
   inEnglish: Catalogues[Part],
 ): Catalogues[Part] {

@@ -1,6 +1,9 @@
 import { DropdownMenu } from 'radix-ui';
 import { useRef } from 'react';
 import type { CSSProperties, ReactNode } from 'react';
+import { sidewaysStep } from '../base/arrow-keys.ts';
+
+const ITEMS = '[role="menuitem"]:not([data-disabled])';
 
 /**
  * An open menu. Where `place` is, nothing is seen: a point where something was clicked, or the whole of the button that opened
@@ -43,7 +46,13 @@ export function Menu({
             // The menu itself gets the focus when it opens.
             if (entered.current || target !== currentTarget) return;
             entered.current = true;
-            currentTarget.querySelector<HTMLElement>('[role="menuitem"]:not([data-disabled])')?.focus();
+            currentTarget.querySelector<HTMLElement>(ITEMS)?.focus();
+          }}
+          onKeyDown={({ key, target, currentTarget }) => {
+            // Items may stand side by side.
+            if (sidewaysStep(key) === 0) return;
+            const items = [...currentTarget.querySelectorAll<HTMLElement>(ITEMS)];
+            items[items.findIndex((item) => item === target) + sidewaysStep(key)]?.focus();
           }}
           onCloseAutoFocus={(event) => {
             event.preventDefault();

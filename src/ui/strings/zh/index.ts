@@ -10,6 +10,7 @@ import { LESSONS_ZH } from './lessons/index.ts';
 import { forkZh } from './fork/index.ts';
 import { waterfallZh } from './waterfall.ts';
 import { formZh } from './form.ts';
+import { menuZh } from './menu.ts';
 
 export { chineseLines } from './log/index.ts';
 export { engineZh } from './words/index.ts';
@@ -21,6 +22,7 @@ export const cataloguesZh: Catalogues = {
   waterfall: waterfallZh,
   form: formZh,
   bugs: bugsZh,
+  menu: menuZh,
   keywords: KEYWORDS_ZH,
   story(id, text) {
     const scenario = libraryDoc(id);

@@ -1,0 +1,109 @@
+import type { Frame } from '../../model/frame.ts';
+import { isReady, type Offer } from '../offers/offer.ts';
+import { processWords } from '../offers/process-offers.ts';
+import { menu as inEnglish } from '../strings/en/menu.ts';
+import { lateWords, say } from '../strings/index.ts';
+
+export const menuWords = () => lateWords('menu', inEnglish);
+
+export interface Group<Row> {
+  /** The thing that its actions are done to. */
+  readonly title: string;
+  readonly lines: readonly {
+    /** '' where the names need none. */
+    readonly label: string;
+    readonly items: readonly { readonly name: string; readonly row: Row }[];
+  }[];
+}
+
+/** Groups by thing, and lines by kind of action, each where its first offer stood. What title and label say, a name leaves out. */
+export function groupOffers<Row extends { readonly offer: Offer }>(
+  rows: readonly Row[],
+  frame: Frame,
+): readonly Group<Row>[] {
+  const groups = new Map<string, Map<string, { name: string; row: Row }[]>>();
+  let title = '';
+  for (const row of rows) {
+    const { offer } = row;
+    // It is about every store, and stays with the one that offers it.
+    const isOfServer = offer.action.do === 'rollingRestart' && title !== '';
+    title = thingOf(offer, frame) ?? (isOfServer ? title : say.palette.groups[offer.group]);
+    const [label, name] = shortWordsOf(offer) ?? ['', offer.words];
+    const lines = groups.get(title) ?? new Map<string, { name: string; row: Row }[]>();
+    groups.set(title, lines.set(label, [...(lines.get(label) ?? []), { name, row }]));
+  }
+  return [...groups].map(([thing, lines]) => ({
+    title: thing,
+    lines: [...lines].map(([label, items]) => ({ label, items })),
+  }));
+}
+
+function thingOf(offer: Offer, frame: Frame): string | null {
+  const action = isReady(offer) ? offer.action : offer.example;
+  const { region, store, process, changefeed, reader }: Readonly<Record<string, unknown>> =
+    action.do === 'fault' ? action.with : { ...action };
+  if (typeof region === 'number') return say.tide.region(region);
+  if (typeof store === 'number') return say.map.storeName(store);
+  if (typeof process === 'string') return processWords(frame, process);
+  if (typeof changefeed === 'string') return menuWords().changefeed(changefeed);
+  const reading = frame.reads?.readers.find(({ id }) => id === reader);
+  return reading === undefined ? null : processWords(frame, reading.process);
+}
+
+/** Null for an offer that keeps its full words. */
+function shortWordsOf(offer: Offer): readonly [label: string, name: string] | null {
+  const { lines, names, moveReplica, moveSpan } = menuWords();
+  const { labels } = say.offers;
+  const store = say.map.storeName;
+  const { detail = offer.words } = offer;
+  const action = isReady(offer) ? offer.action : offer.example;
+  switch (action.do) {
+    case 'hotRegion':
+      return offer.asks === 'region' ? null : [lines.load, names.hot];
+    case 'splitRegion':
+      return [lines.split, isReady(offer) ? names.middle : names.atKey];
+    case 'mergeRegion':
+      return action.target === undefined ? null : [lines.merge, say.tide.region(action.target)];
+    case 'transferLeader':
+      return [lines.moveLeader, store(action.store)];
+    case 'addPeer':
+      return [lines.addReplica, store(action.store)];
+    case 'movePeer':
+      return [moveReplica(store(action.from)), store(action.to)];
+    case 'removePeer':
+      return [lines.removeReplica, store(action.store)];
+    case 'kill':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return [lines.process, labels[action.do]];
+    case 'drainCapture':
+      return [lines.process, names.drain];
+    case 'deleteStore':
+    case 'cancelDeleteStore':
+      return [lines.service, labels[action.do]];
+    case 'evictLeader':
+      return [lines.service, action.state === 'off' ? names.letLead : names.evict];
+    case 'loseDisk':
+      return [lines.disk, names.lose];
+    case 'rollingRestart':
+      return [lines.allStores, names.rollingRestart];
+    case 'pauseChangefeed':
+    case 'resumeChangefeed':
+    case 'removeChangefeed':
+      return ['', names[action.do]];
+    case 'moveSpan':
+      return [moveSpan(say.story.process(action.to)), detail];
+    case 'setReads':
+    case 'read':
+      return [lines.reads, detail];
+    case 'fault':
+      if (action.fault === 'stall-disk') return [lines.disk, names.stall];
+      if (action.fault === 'slow-disk')
+        return [lines.disk, isReady(offer) ? labels['slow-disk'] : names.slowBy];
+      if (action.fault === 'clock-skew') return [lines.clock, names.skew];
+      return action.fault === 'target-error' ? [lines.error, detail] : null;
+    default:
+      return null;
+  }
+}

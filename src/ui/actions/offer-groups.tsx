@@ -1,0 +1,41 @@
+import { useState } from 'react';
+import type { Frame } from '../../model/frame.ts';
+import type { Offer } from '../offers/offer.ts';
+import { useRealIds } from '../widgets/use-ids.ts';
+import { groupOffers, menuWords } from './group-offers.ts';
+import { OfferItem, useOfferRows } from './offer-items.tsx';
+import './offer-groups.css';
+
+/** The offers of a long menu, as titled groups of short names. The last line has the full words, or why they are refused. */
+export function OfferGroups({ offers, frame }: { offers: readonly Offer[]; frame: Frame }) {
+  const rows = useOfferRows(offers);
+  const named = useRealIds();
+  const [focused, setFocused] = useState<string | null>(null);
+  const offer = rows.find(({ key }) => key === focused)?.offer;
+  // Every item has its full words as its name, so a screen reader needs neither titles nor labels.
+  return (
+    <>
+      <div className="offer-groups" onBlur={() => setFocused(null)}>
+        {groupOffers(rows, frame).map(({ title, lines }) => (
+          <div key={title} className="offer-group">
+            <b aria-hidden="true">{named(title)}</b>
+            {lines.map(({ label, items }) => (
+              <div key={label} className="offer-line">
+                {label !== '' && <small aria-hidden="true">{named(label)}</small>}
+                <div>
+                  {items.map(({ name, row }) => (
+                    <OfferItem key={row.key} row={row} shortName={name} onFocus={() => setFocused(row.key)} />
+                  ))}
+                </div>
+              </div>
+            ))}
+          </div>
+        ))}
+      </div>
+      <p className="offer-in-full" aria-hidden="true">
+        {offer === undefined ? menuWords().hint : named(offer.words)}
+        {offer !== undefined && <span className="text-warn">{named(offer.impossible)}</span>}
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+/** The short words of a grouped menu. A line's label and one of its names together say what an action does. */
+export const menu = {
+  changefeed: (id: string) => `changefeed ${id}`,
+  moveReplica: (store: string) => `Move from ${store} to`,
+  moveSpan: (capture: string) => `Move span to ${capture}`,
+  hint: 'A dashed action is not possible now. Select it to see why.',
+  lines: {
+    load: 'Load',
+    split: 'Split',
+    merge: 'Merge into',
+    moveLeader: 'Move leader to',
+    addReplica: 'Add replica on',
+    removeReplica: 'Remove replica on',
+    reads: 'Reads',
+    process: 'Process',
+    service: 'Service',
+    allStores: 'All stores',
+    disk: 'Disk',
+    clock: 'Clock',
+    error: 'Answer with',
+  },
+  names: {
+    hot: 'Make it hot …',
+    middle: 'in the middle',
+    atKey: 'at a key …',
+    evict: 'Evict leaders',
+    letLead: 'Let it lead again',
+    drain: 'Drain',
+    rollingRestart: 'Rolling restart',
+    lose: 'Lose',
+    stall: 'Stall',
+    slowBy: 'Slow down by …',
+    skew: 'Skew …',
+    pauseChangefeed: 'Pause',
+    resumeChangefeed: 'Resume',
+    removeChangefeed: 'Remove',
+  },
+};
+
+export type MenuWords = typeof menu;

@@ -1,0 +1,40 @@
+import { afterEach, expect, test } from 'vitest';
+import { must } from '../../src/base/assert.ts';
+import { libraryDoc } from '../../src/scenario/library/index.ts';
+import { groupOffers } from '../../src/ui/actions/group-offers.ts';
+import { refTo } from '../../src/ui/base/refs.ts';
+import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
+import { speak } from '../../src/ui/strings/index.ts';
+import { valueOf } from '../page/tab.ts';
+import { startEngine } from '../stories/broken.ts';
+
+afterEach(() => speak('en'));
+
+const STORIES = [
+  'first-light',
+  'dr-undo',
+  'fr-2-2-1',
+  'reads-three-ways',
+  'target-says-no',
+  'ckpt-whole-way',
+];
+
+test.each(STORIES)('%s: a grouped menu has each offer once, and no two look alike', async (id) => {
+  const engine = startEngine();
+  valueOf(await engine.load(must(libraryDoc(id), 'the story')));
+  const { frame } = await engine.advance(1_500_000, Infinity);
+  const peers = frame.regions.map((region) => refTo.peer(region.id, region.leader));
+  for (const language of ['en', 'zh'] as const) {
+    await speak(language);
+    for (const ref of new Set([...peers, ...allOffers(frame).flatMap(({ about }) => about)])) {
+      const offers = offersFor(frame, ref);
+      const seen = groupOffers(
+        offers.map((offer) => ({ offer })),
+        frame,
+      ).flatMap(({ title, lines }) =>
+        lines.flatMap(({ label, items }) => items.map(({ name }) => [title, label, name].join())),
+      );
+      expect(new Set(seen).size, `${ref}: ${seen.join('; ')}`).toBe(offers.length);
+    }
+  }
+});
