@@ -1,3 +1,4 @@
+import { typedText } from '../../model/actions/raw.ts';
 import { barsAllTables, nameOfSpan, qualified, verbOf } from '../../model/catalogue.ts';
 import type { Action, ActionKind, ActionOf } from '../../model/command.ts';
 import type { ProcessId } from '../../model/ids.ts';
@@ -51,17 +52,21 @@ const CHOSEN: Narration<unknown> = {
 const askedPd = (_: unknown, { words }: Evidence): string => actions().askedPd(named(words));
 const MEMBERSHIP = { opening: askedPd, steps: membershipSteps };
 
+/** An earlier line may be answered after this one was sent. */
+const answerTo = (action: Action, evidence: Evidence) =>
+  first(evidence, 'client.answered', ({ typed }) => typed === typedText(action));
+
 /** An operation that was typed for a client. Its text is the visitor's, and is not searched for names. */
-const TYPED: Narration<unknown> = {
+const TYPED: Narration<Action> = {
   opening: (_, { words }) => actions().sent(words),
-  steps: (_, evidence) => [expected(say.story.steps.answered, first(evidence, 'client.answered'))],
-  reply(_, evidence) {
-    const answered = first(evidence, 'client.answered');
+  steps: (action, evidence) => [expected(say.story.steps.answered, answerTo(action, evidence))],
+  reply(action, evidence) {
+    const answered = answerTo(action, evidence);
     return answered && { at: answered.at, words: say.story.answer(tell(answered.answer)) };
   },
 };
 
-const WRITE: Narration<unknown> = {
+const WRITE: Narration<Action> = {
   ...TYPED,
   reply: (action, evidence) => writeReply(evidence) ?? TYPED.reply?.(action, evidence),
 };
