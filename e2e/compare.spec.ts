@@ -61,15 +61,13 @@ test('what cannot be is said at once, and closing ends the work', async ({ page 
   await expectWorkersAtRest(page);
 });
 
-test('one click compares two seeds, and the first differences are seen without scrolling', async ({
-  page,
-}) => {
+test('one click runs the example, and the first differences are seen without scrolling', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openAt(page, 'a-store-dies', '1.5s');
   const tool = await openTool(page, 'Compare');
-  await tool.getByLabel('Up to').fill('2s');
-  await tool.getByRole('button', { name: 'Try another seed' }).click();
+  await tool.getByRole('button', { name: 'What if every disk were 20 ms slower?' }).click();
   await expect(tool.locator('[data-effects]')).toBeInViewport({ timeout: 60_000 });
+  await expect(tool.locator('[data-effects]')).toContainText(/worse.*writes take/);
   await expect(tool.locator('tr[title]').nth(11)).toBeInViewport({ ratio: 0.9 });
   const atPlayhead = tool.getByRole('table', { name: 'Both runs at the playhead' });
   await expect(atPlayhead).toContainText('write p99');
@@ -83,5 +81,19 @@ test('one click compares two seeds, and the first differences are seen without s
   await expect(seed).toHaveValue('many');
   await seed.fill('77');
   await seed.press('Enter');
-  await expect(tool.getByRole('listitem')).toHaveText(['seed=77']);
+  await expect(tool.getByRole('listitem')).toHaveText([/fsyncUs/, 'seed=77']);
+});
+
+test('the example of a story about a rule goes without it, by keys alone, and can be had again', async ({
+  page,
+}) => {
+  await openAt(page, 'h1-transfer-without-flush', '1s');
+  const tool = await openTool(page, 'Compare');
+  const example = tool.getByRole('button', { name: 'What breaks without R-FLUSH-LEADER?' });
+  await example.press('Enter');
+  await expect(tool.locator('[data-effects]')).toContainText('causality is violated');
+  await expect(tool.getByRole('button', { name: 'Compare', exact: true })).toBeFocused();
+  await tool.getByRole('button', { name: 'Remove without R-FLUSH-LEADER' }).click();
+  await example.click();
+  await expect(tool.locator('[data-effects]')).toContainText('causality is violated');
 });

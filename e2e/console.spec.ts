@@ -55,3 +55,24 @@ test('what the cluster never takes is refused with the real error’s name', asy
   await type('put key="" value=x');
   await expect(answers).toContainText('ok, version');
 });
+
+test('the example runs once for a double click, and leaves a paused run paused', async ({ page }) => {
+  await openAt(page, 'first-light', '3s');
+  const { answers } = await openConsole(page);
+  await answers.getByRole('button', { name: /^Write a key/ }).dblclick();
+  await expect(answers.getByRole('button')).toHaveText([/ok, version/, /"v1", version/, /NotLeader/]);
+  await expect(answers.getByRole('button').first()).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('[data-caption]')).toContainText('The answer: NotLeader');
+  expect(await page.evaluate(async () => (await window.raftide.moment()).playing)).toBe(false);
+});
+
+test('in a bank the example is a transfer, and such lines can be typed', async ({ page }) => {
+  await openAt(page, 'txn-bank', '1s');
+  const { answers, line, type } = await openConsole(page);
+  await answers.getByRole('button', { name: /^Transfer money/ }).press('Enter');
+  await expect(answers.getByRole('button')).toHaveText([/begun at/, /ok, 2 rows/, /committed at/]);
+  await expect(answers).toBeFocused();
+  await type('txnBegin txn=other');
+  await expect(line).toHaveValue('');
+  await expect(answers.getByRole('button').last()).toHaveText(/txn=other.*begun at/);
+});

@@ -101,7 +101,7 @@ export function CompareForm({
   );
 }
 
-export function otherSeed({ seed }: ScenarioDoc): number {
+function otherSeed({ seed }: ScenarioDoc): number {
   return (seed % Number.MAX_SAFE_INTEGER) + 1;
 }
 

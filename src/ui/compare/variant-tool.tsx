@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { tellOutcome } from '../../model/tell-outcome.ts';
 import { formatMoment, US_PER_MS } from '../../model/time.ts';
 import { openEndOf } from '../../scenario/document/continuation.ts';
@@ -15,7 +16,8 @@ import { say, tell } from '../strings/index.ts';
 import { withRealRegions } from '../subjects/imported.ts';
 import { AtPlayhead } from './at-playhead.tsx';
 import { CompareFigures } from './compare-figures.tsx';
-import { CompareForm, otherSeed } from './compare-form.tsx';
+import { CompareForm } from './compare-form.tsx';
+import { exampleFor } from './example.ts';
 import { useComparison } from './use-comparison.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 
@@ -55,10 +57,17 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
     setChanges(next);
     store.setState({ compared: formatChanges(next) });
   };
-  const trySeed = () => {
-    const next = { ...NO_CHANGES, set: [`seed=${otherSeed(scenario)}`] };
-    change(next);
-    run(next, until);
+  const example = useMemo(() => exampleFor(scenario), [scenario]);
+  const runButton = useRef<HTMLButtonElement>(null);
+  const runExample = () => {
+    const to = seconds(example.until);
+    // The example's button goes away, and the one that takes the focus is disabled until then.
+    flushSync(() => {
+      setUntil(to);
+      change(example.changes);
+      run(example.changes, to);
+    });
+    runButton.current?.focus();
   };
   // A link to a comparison shows it at once.
   const begin = useRef(() => {
@@ -88,6 +97,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
           />
         </label>
         <button
+          ref={runButton}
           type="button"
           className="btn btn-ink"
           disabled={isEmpty && !running}
@@ -111,8 +121,8 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
       {isEmpty && (
         <p className="flex flex-wrap items-center gap-2 text-xs text-ink-2">
           {say.compare.nothing}
-          <button type="button" className="btn" onClick={trySeed}>
-            {say.compare.trySeed}
+          <button type="button" className="btn whitespace-normal" data-example="" onClick={runExample}>
+            {example.question}
           </button>
         </p>
       )}

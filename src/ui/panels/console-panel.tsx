@@ -4,12 +4,15 @@ import { formatMoment } from '../../model/time.ts';
 import { isCommandLine } from '../../scenario/actions/command-lines.ts';
 import { parseAction } from '../../scenario/actions/parse-action.ts';
 import { RAW_ACTIONS } from '../../model/actions/raw.ts';
+import { TXN_ACTIONS } from '../../model/actions/txn.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tell, tellEvent } from '../strings/index.ts';
+import { banksOf } from '../subjects/banks.ts';
+import { runExample } from './console-example.ts';
 
 const TYPED: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
 
-/** RawKV and the tools of disaster recovery by hand: a line is typed, sent at the cursor, and answered by the cluster. */
+/** RawKV, transactions and the tools of disaster recovery by hand: a line is typed, sent at the cursor, and answered by the cluster. */
 export function ConsolePanel() {
   const { controller } = usePage();
   const answers = useUi((state) => state.console);
@@ -29,11 +32,12 @@ export function ConsolePanel() {
       <div
         ref={scroller}
         role="log"
+        tabIndex={-1}
         aria-label={say.console.answers}
         aria-live="polite"
         className="min-h-0 flex-1 overflow-auto px-[14px] py-2 text-xs"
       >
-        {records.length === 0 && <p className="chart-voice text-[15px] text-ink-3">{say.console.nothing}</p>}
+        {records.length === 0 && <Example onStart={() => scroller.current?.focus()} />}
         {records.map((record) =>
           record.event.kind === 'client.answered' ? (
             <button
@@ -43,9 +47,8 @@ export function ConsolePanel() {
               className="block w-full py-[3px] text-left hover:bg-shade"
             >
               <span className="num mr-2 text-2xs text-ink-3">{formatMoment(record.at)}</span>
-              <span className="num break-all text-ink">{record.event.typed}</span>
-              <br />
-              <span className="num break-all text-ink-2">{tell(record.event.answer)}</span>
+              <span className="num mr-2 break-all text-ink">{record.event.typed}</span>{' '}
+              <span className="num inline-block break-all text-ink-2">→ {tell(record.event.answer)}</span>
             </button>
           ) : (
             <p key={record.n} className="py-[3px] text-ink-2">
@@ -60,6 +63,29 @@ export function ConsolePanel() {
   );
 }
 
+/** The first answer takes its place, so `onStart` moves the focus on. */
+function Example({ onStart }: { onStart: () => void }) {
+  const { controller } = usePage();
+  const hasBank = useUi(({ scenario }) => scenario !== null && banksOf(scenario).length > 0);
+  const isRunning = useRef(false);
+  const start = () => {
+    if (isRunning.current) return;
+    isRunning.current = true;
+    onStart();
+    void runExample(controller).finally(() => {
+      isRunning.current = false;
+    });
+  };
+  return (
+    <p className="flex flex-wrap items-center gap-2 text-ink-2">
+      {say.console.nothing}
+      <button type="button" className="btn whitespace-normal" data-example="" onClick={start}>
+        {say.console.examples[hasBank ? 'bank' : 'raw']}
+      </button>
+    </p>
+  );
+}
+
 /** The line that is typed. Arrow keys fetch earlier ones. */
 function Prompt() {
   const { controller } = usePage();
@@ -70,7 +96,11 @@ function Prompt() {
 
   const send = async (): Promise<void> => {
     const [word = ''] = line.trim().split(/\s/);
-    if (!TYPED.has(word) && !Object.hasOwn(DISASTER_ACTIONS, word) && !isCommandLine(line)) {
+    if (
+      !TYPED.has(word) &&
+      !Object.hasOwn({ ...TXN_ACTIONS, ...DISASTER_ACTIONS }, word) &&
+      !isCommandLine(line)
+    ) {
       setProblem(say.console.notTyped(word, [...TYPED].join(', ')));
       return;
     }

@@ -71,9 +71,14 @@ export const panels = {
     line: 'Operation to send',
     answers: 'Answers of the cluster',
     send: 'Send',
-    nothing: 'Type an operation; the cluster answers when it is done.',
+    nothing: 'Type an operation, or run an example:',
+    examples: {
+      raw: 'Write a key, then read it from the leader and a follower',
+      bank: 'Transfer money in a transaction',
+    },
     hint: (ops: string) => `${ops} · store=2 asks that store whoever leads · ↑ earlier lines`,
-    tools: 'Also disaster, switchover, cdc redo apply, cdc cli undo (proposed), FLASHBACK CLUSTER, tikv-br',
+    tools:
+      'Also txnBegin, disaster, switchover, cdc redo apply, cdc cli undo (proposed), FLASHBACK CLUSTER, tikv-br',
     notTyped: (word: string, ops: string) => `${word} is not an operation on keys; there are ${ops}`,
   },
 } as const;

@@ -1,0 +1,45 @@
+import { samePlain } from '../../base/same.ts';
+import { type SimTime, US_PER_MS, US_PER_S } from '../../model/time.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { type Changes, NO_CHANGES } from '../../scenario/document/variant.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { BREAKABLE_RULES, holds, type RuleSpec, withRule } from '../../scenario/rules/index.ts';
+import { say } from '../strings/index.ts';
+
+/** Every write waits for a disk. A run without a workload has only a few, most of them held up by its script, so it takes more to show. */
+const SLOWER_BY_MS = { withLoad: 20, withoutLoad: 500 };
+
+/** Slower disks show at once, and the visitor waits for six runs. */
+const LONGEST_US = 6 * US_PER_S;
+
+export interface Example {
+  readonly question: string;
+  readonly changes: Changes;
+  readonly until: SimTime;
+}
+
+/** A variant that is worth comparing with this run: its story's rule switched over, or else slower disks. */
+export function exampleFor(scenario: ScenarioDoc): Example {
+  const words = say.compare.example;
+  const rule = BREAKABLE_RULES.find((each) => decides(each, scenario));
+  if (rule !== undefined) {
+    const way = holds(scenario.rules, rule.id) ? 'off' : 'on';
+    const changes = { ...NO_CHANGES, [way]: [rule.id] };
+    return { question: words[way](rule.id), changes, until: scenario.untilUs };
+  }
+  const ms = SLOWER_BY_MS[scenario.workload.length > 0 ? 'withLoad' : 'withoutLoad'];
+  const set = [`config.disk.fsyncUs=${scenario.config.disk.fsyncUs + ms * US_PER_MS}`];
+  return {
+    question: words.slowDisks(ms),
+    changes: { ...NO_CHANGES, set },
+    until: Math.min(scenario.untilUs, LONGEST_US),
+  };
+}
+
+/** Any edit may spoil the race that a story stages. Some rules also need a setting or a command that their story lacks. */
+function decides({ id, story, given, provoke }: RuleSpec, scenario: ScenarioDoc): boolean {
+  if (story !== scenario.id || given !== undefined || provoke !== undefined) return false;
+  const withIt = (run: ScenarioDoc) => ({ ...run, rules: withRule(run.rules, id, true) });
+  const original = libraryDoc(story);
+  return original !== null && samePlain(withIt(scenario), withIt(original));
+}

@@ -1,0 +1,50 @@
+import type { Action } from '../../model/command.ts';
+import { typedText } from '../../model/actions/raw.ts';
+import { wayBackOf } from '../base/playable.ts';
+import { clientVerb } from '../narration/client-verb.ts';
+import { chosenRegion, nameOfVerb } from '../narration/verbs.ts';
+import { actInScript } from '../state/act-alone.ts';
+import type { Controller } from '../state/controller.ts';
+import type { UiState } from '../state/store.ts';
+import { say } from '../strings/index.ts';
+
+/**
+ * Sends the example's lines one by one, and runs up to the answer of each. Where the run cannot go on, it goes back first, as a verb
+ * does. A refusal ends the example, and so does anything that the visitor does to the run meanwhile.
+ */
+export async function runExample(controller: Controller): Promise<void> {
+  const { store } = controller.run;
+  const { frame, playing } = store.getState();
+  const wayBack = frame === null ? null : wayBackOf(frame);
+  controller.pause();
+  if (wayBack !== null) {
+    await controller.seek(wayBack.to);
+    if (store.signal.aborted) return;
+    controller.toast('info', say.story.verbs.wentBack[wayBack.why](wayBack.to));
+  }
+  const lines = linesOf(store.getState());
+  if (typeof lines === 'string') return controller.toast('info', lines);
+  for (const line of lines) {
+    if (store.signal.aborted || !(await actInScript(controller, line)).ok || store.signal.aborted) return;
+    if (!(await controller.runUntil({ on: 'log', words: `${typedText(line)} →` })).ok) return;
+  }
+  if (playing) controller.play();
+}
+
+/** In a bank a transfer. Otherwise a put and a get, and the same get at a follower, which refuses it. A string says why there are none. */
+function linesOf({ scenario, commands, frame, selection, lastRegion }: UiState): readonly Action[] | string {
+  if (scenario === null || frame === null) return [];
+  const region = chosenRegion(frame, selection, lastRegion);
+  const verb = clientVerb(scenario, commands, frame, region);
+  if (verb.action === null) return say.story.verbs.cannot(nameOfVerb(verb), verb.why);
+  const { action, also = [] } = verb;
+  if (action.do !== 'put') return [action, ...also];
+  const get = { do: 'get', key: action.key } as const;
+  const follower = frame.stores.find(
+    ({ id, process }) =>
+      region?.stores.includes(id) === true &&
+      id !== region.leader &&
+      frame.processes.some((each) => each.id === process && each.health === 'up'),
+  );
+  return [action, get, ...(follower === undefined ? [] : [{ ...get, store: follower.id }])];
+}
