@@ -5,8 +5,13 @@ import { canvasTest as test, expectWholeLabels, fetched } from './labels.ts';
 /** Each kind of picture at a busy moment: in the story view, and in the lessons that draw it. */
 const PICTURES = {
   views: ['ckpt-view-fails?t=5s', 'design/partial-checkpoints/1?stop=4'],
-  cluster: ['a-store-dies?t=4.6s', 'design/basics/3?question'],
-  write: ['design/basics/1?stop=4'],
+  cluster: ['a-store-dies?t=4.6s', 'design/basics/5?question'],
+  write: [
+    'design/basics/1?stop=4',
+    'design/basics/3?stop=3',
+    'design/basics/4?stop=2',
+    'design/basics/4?stop=3',
+  ],
   log: ['incomplete-log?t=3.2s', 'design/follower-replication/4?stop=2'],
   tide: ['resolved-ts?t=7s', 'design/ticdc/1?stop=3'],
   sorter: ['three-streams?t=5.35s', 'design/ticdc/3?stop=2'],

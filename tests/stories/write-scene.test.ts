@@ -1,13 +1,55 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { engineOf } from '../../src/engine/testing.ts';
+import type { SimTime } from '../../src/model/time.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { writesAt } from '../../src/ui/course/writes.ts';
+import { PATHS, stepRun } from '../../src/scenario/library/path-runs.ts';
+import { sceneOf, type Moment, type Scene } from '../../src/ui/course/scene/scene.ts';
+import { endWithout } from '../../src/ui/course/scene/without-rule.ts';
+import { writesAt } from '../../src/ui/course/scene/writes.ts';
 import { slowWrites } from '../../src/ui/narration/slow-writes.ts';
+import { lessonOf, stopsOf } from '../../src/ui/state/lesson.ts';
 import { kindsFor } from '../../src/ui/subjects/kinds.ts';
 import { recordsOf } from '../../src/ui/subjects/subject.ts';
+import { Trace } from './answers/oracle.ts';
+import { startEngine } from './broken.ts';
 
 const STORY = must(libraryDoc('one-write'), 'a story');
+
+/** Plays a run forward, and keeps its whole trace. */
+function player(run: ScenarioDoc) {
+  const [engine, trace] = [engineOf(run), new Trace()];
+  engine.onRecord = (record) => trace.add(record);
+  const kinds = kindsFor({ is: 'log', region: 1, line: null });
+  const momentAt = async (now: SimTime): Promise<Moment> => {
+    engine.advance(now);
+    const records = await recordsOf((filter) => Promise.resolve(engine.trace(filter)), now, kinds, null);
+    return { frame: engine.frame(), records, commands: run.commands, now };
+  };
+  return { trace, momentAt };
+}
+
+function stopOf(id: string) {
+  const index = PATHS.basics.findIndex(({ stops }) => stops.some((stop) => stop.id === id));
+  const run = must(stepRun({ design: 'basics', step: index + 1 }), 'a run');
+  const lesson = lessonOf(run, PATHS.basics[index]);
+  const stop = must(
+    stopsOf(lesson).find((each) => each.id === id),
+    'a stop',
+  );
+  return { run, stop, showsElection: lesson.panes.showsElection === true };
+}
+
+/** `3>1` has arrived, `3~1` is on its way, and an `x` marks a receiver that is down. */
+function arrowsOf({ talk }: Scene): string[] {
+  return (talk?.messages ?? []).map(
+    ({ from, to, share, isLost }) => `${from}${share < 1 ? '~' : '>'}${to}${isLost ? 'x' : ''}`,
+  );
+}
+
+const copiesOf = ({ puts }: Scene) =>
+  puts.at(-1)?.copies.map((copy) => (copy?.isFresh === true ? 'fresh' : (copy?.state ?? '-')));
 
 test.each([
   [500_100, '- - -', 0, false],
@@ -16,17 +58,122 @@ test.each([
   [2_300_000, 'memory disk disk', 2, true],
   [3_300_000, 'disk memory memory', 1, false],
   [3_450_000, 'disk lost lost', 1, false],
-  [5_000_000, 'disk disk disk', 2, true],
+  [5_000_000, 'ignored disk disk', 2, true],
 ])('at %i µs the scene has the newest write as “%s”', async (at, states, counted, isAnswered) => {
-  const engine = engineOf(STORY);
-  engine.advance(at);
-  const kinds = kindsFor({ is: 'log', region: 1, line: null });
-  const records = await recordsOf((filter) => Promise.resolve(engine.trace(filter)), at, kinds, null);
-  const put = must(writesAt(records, STORY.commands, [1, 2, 3], at).puts.at(-1), 'a write');
+  const { records } = await player(STORY).momentAt(at);
+  const put = must(writesAt(records, STORY.commands, [1, 2, 3], at).at(-1), 'a write');
   expect(put.copies.map((copy) => copy?.state ?? '-').join(' ')).toBe(states);
   expect(put.copies.filter((copy) => typeof copy?.savedUs === 'number')).toHaveLength(counted);
   expect([put.isCommitted, put.answeredUs !== null]).toEqual([isAnswered, isAnswered]);
   // The slow motion lasts until a healthy write is answered.
   const slow = slowWrites(STORY.commands).find(({ from }) => from === put.at);
   if (at < 3_000_000) expect(slow?.to).toBeGreaterThan(put.at + (put.answeredUs ?? 0));
+});
+
+describe('a stop draws what its sentence says', () => {
+  // prettier-ignore
+  test.each([
+    ['heartbeats', 'leader follower follower', 'disk disk disk', 'heartbeat', '1>2 1>3', 'running yes yes yes'],
+    ['timer', 'down follower follower', '- - -', undefined, '', 'disks none none none'],
+    ['request', 'down follower candidate', '- - -', 'vote', '3~1x 3~2', 'votes none none yes'],
+    ['elected', 'down follower leader', 'missing disk disk', 'vote', '3>1x 3>2 2>3', 'votes none yes yes'],
+    ['returned', 'follower follower leader', 'fresh disk disk', { key: 'a', value: '2' }, '3>1', 'disks yes yes yes'],
+    ['kill-stores', 'follower follower leader', 'disk disk disk', 'heartbeat', '3>1 3>2', 'running yes yes yes'],
+    ['behind', 'leader follower follower', 'disk disk missing', { key: 'a', value: 'second' }, '1~3', 'disks yes yes none'],
+    ['refused', 'follower follower candidate', 'disk disk missing', 'vote', '3>1 1~3 3>2 2>3', 'votes no no yes'],
+  ])('%s', async (id, roles, copies, says, arrows, count) => {
+    const { run, stop } = stopOf(id);
+    const scene = sceneOf(await player(run).momentAt(stop.at), true);
+    expect(scene.stores.map(({ role }) => role).join(' ')).toBe(roles);
+    expect(copiesOf(scene)?.join(' ')).toBe(copies);
+    expect(scene.talk?.says).toEqual(says);
+    expect(arrowsOf(scene).join(' ')).toBe(arrows);
+    expect([scene.count.of, ...scene.count.dots].join(' ')).toBe(count);
+    expect(scene.staleRead).toBeNull();
+  });
+
+  test.each([
+    ['disk-rule', 'ignored lost lost', '3', ''],
+    ['vote-rule', 'ignored ignored missing', 'first', '3>1 1>3 3>2 2>3'],
+  ])('%s', async (id, copies, found, arrows) => {
+    const { run, stop, showsElection } = stopOf(id);
+    const end = await endWithout(startEngine(), run, must(stop.without, 'a rule'), stop.at);
+    const scene = sceneOf(end, showsElection);
+    expect(scene.puts.at(-1)?.answeredUs).toBeGreaterThan(0);
+    expect(copiesOf(scene)?.join(' ')).toBe(copies);
+    expect(scene.staleRead).toEqual({ key: 'a', value: found });
+    expect(arrowsOf(scene).join(' ')).toBe(arrows);
+    // With the rule, the same read finds the write.
+    expect(sceneOf(await player(run).momentAt(run.untilUs), showsElection).staleRead).toBeNull();
+  });
+});
+
+test('the shortest timer runs out when it said, and its store asks for votes', async () => {
+  const { run, stop } = stopOf('timer');
+  const { trace, momentAt } = player(run);
+  const { stores } = sceneOf(await momentAt(stop.at), true);
+  const [, second = 0, third = 0] = stores.map(({ timer }) => timer?.overdue?.leftUs);
+  expect(third).toBeLessThan(second);
+  expect(sceneOf(await momentAt(stopOf('request').stop.at), true).stores[2]?.timer?.share).toBe(0);
+  const asked = trace.all('raft.role-changed').find(({ at }) => at > stop.at);
+  expect(asked).toMatchObject({ store: 3, at: stop.at + third });
+});
+
+test.each([
+  ['request', ['3~1x', '3~2']],
+  ['elected', ['2~3']],
+  ['returned', ['3~1']],
+  ['refused', ['3~1', '3~2', '2~3']],
+])('on the way to %s, messages travel in slow motion', async (id, wanted) => {
+  const { run, stop } = stopOf(id);
+  const { from, to } = must(stop.slowMotion, 'slow motion');
+  const { momentAt } = player(run);
+  const seen: string[] = [];
+  for (let at = from; at < to; at += 100) seen.push(...arrowsOf(sceneOf(await momentAt(at), true)));
+  expect(seen).toEqual(expect.arrayContaining(wanted));
+});
+
+test('whichever stores die and return, every role, vote and refusal is in the trace', async () => {
+  const { run, stop } = stopOf('kill-stores');
+  const presses = [
+    'kill 3',
+    'kill 1',
+    'kill 2',
+    'restart 3',
+    'restart 1',
+    'restart 2',
+    'kill 1',
+    'restart 1',
+  ];
+  const commands = presses.map((press, nth) => ({
+    at: stop.at + nth * 2_500_000,
+    do: press.startsWith('kill') ? ('kill' as const) : ('restart' as const),
+    process: `store-${press.at(-1)}`,
+  }));
+  const untilUs = stop.at + presses.length * 2_500_000;
+  const { trace, momentAt } = player({ ...run, untilUs, commands: [...run.commands, ...commands] });
+  const tallies = new Set<string>();
+  for (let at = stop.at; at < untilUs; at += 100_000) {
+    const scene = sceneOf(await momentAt(at), true);
+    const { stores, talk, count } = scene;
+    expect(stores.map(({ role }) => role !== 'down')).toEqual(
+      [1, 2, 3].map((id) => trace.isUp(`store-${id}`)),
+    );
+    expect(stores.find(({ role }) => role === 'leader')?.id).toBe(trace.leaderOf(1));
+    expect(copiesOf(scene)).toEqual(['disk', 'disk', 'disk']);
+    if (talk?.says !== 'vote') continue;
+    tallies.add(
+      count.dots
+        .filter((dot) => dot !== 'none')
+        .sort()
+        .join(),
+    );
+    for (const { store, refusal, at: decidedAt } of talk.answers.filter(
+      (each) => each.store !== talk.speaker,
+    ))
+      expect(trace.all('quorum.answered')).toContainEqual(
+        expect.objectContaining({ asker: talk.speaker, store, reason: refusal, at: decidedAt }),
+      );
+  }
+  expect([...tallies]).toEqual(expect.arrayContaining(['yes', 'yes,yes']));
 });

@@ -11,7 +11,7 @@ import { pathName } from '../state/title.ts';
 import { say } from '../strings/index.ts';
 import { HeaderBar } from '../widgets/header-bar.tsx';
 import { useWindowSize } from '../widgets/use-venue.ts';
-import { WriteScene } from './write-scene.tsx';
+import { WriteScene } from './scene/write-scene.tsx';
 import './course.css';
 
 /** The width of a step in the header. */
@@ -26,7 +26,7 @@ export function Path({ screen }: { screen: Extract<Screen, { kind: 'path' }> }) 
   const { design, step, brokenRule } = screen;
   const page = usePage();
   const isEmbedded = useUi(({ embed }) => embed !== null);
-  const showsWrites = useUi(({ lesson }) => lesson?.panes.showsWrites === true);
+  const ofScene = useUi(({ lesson }) => (lesson?.panes.showsWrites ? lesson : null));
   const names = Object.values(say.paths.steps[design]);
   const stepsPx = names.length * STEP_PX;
   const isInHeader = useWindowSize().w >= HEADER_PX + stepsPx && !isEmbedded;
@@ -67,7 +67,7 @@ export function Path({ screen }: { screen: Extract<Screen, { kind: 'path' }> }) 
       {!isInHeader && steps}
       {brokenRule === null ? (
         <LessonView
-          scene={showsWrites && <WriteScene />}
+          scene={ofScene !== null && <WriteScene lesson={ofScene} />}
           onward={tradeOff === false ? next : tradeOff}
           ending={
             tradeOff !== false && (

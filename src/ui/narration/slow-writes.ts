@@ -1,4 +1,5 @@
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import type { Stop } from '../../scenario/library/lessons/step.ts';
 import type { Stretch } from './pace.ts';
 
 /** A healthy write is answered within this time. */
@@ -16,4 +17,12 @@ export function slowWrites(commands: readonly ScenarioCommand[]): Stretch[] {
       to: at + WRITE_US,
       rate: nth === 0 ? FIRST_RATE : LATER_RATE,
     }));
+}
+
+/** A message between two zones then flies for about a second. */
+const MESSAGE_RATE = 1 / 1_500;
+
+/** The stretches that a lesson's stops ask to be played slowly. */
+export function slowMessages(stops: readonly Stop[]): Stretch[] {
+  return stops.flatMap(({ slowMotion }) => (slowMotion ? { ...slowMotion, rate: MESSAGE_RATE } : []));
 }

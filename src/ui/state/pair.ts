@@ -7,7 +7,7 @@ export function awaitsPair(state: UiState): boolean {
   const { phase, screen, embed, pairedRule } = state;
   if (phase !== 'ready' || hidesRun(screen) || (embed ?? 'story') !== 'story') return false;
   const lesson = framedLesson(state);
-  const rule =
-    brokenRuleOf(screen) ?? (lesson?.move === null ? stopsOf(lesson)[lesson.index]?.pairOf : undefined);
+  const stop = lesson?.move === null ? stopsOf(lesson)[lesson.index] : undefined;
+  const rule = brokenRuleOf(screen) ?? stop?.pairOf ?? stop?.without;
   return rule !== undefined && rule !== pairedRule;
 }

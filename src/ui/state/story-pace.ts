@@ -5,7 +5,7 @@ import { clicksIn, type Episode } from '../narration/episode.ts';
 import { narrate, type Narrative } from '../narration/narrate.ts';
 import { slowMotionOf, STEP_US, undoPace, type Stretch } from '../narration/pace.ts';
 import { progressOf, quietStretchOf, readingPaceOf } from '../narration/reading.ts';
-import { slowWrites } from '../narration/slow-writes.ts';
+import { slowMessages, slowWrites } from '../narration/slow-writes.ts';
 import { stopsOf } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
@@ -13,8 +13,11 @@ import type { UiState } from './store.ts';
 /** The stretches in which the playhead slows down, speeds up or waits. */
 export function paceOf(state: UiState, episodes: readonly Episode[]): readonly Stretch[] {
   const { holdAt, lesson, commands } = state;
-  if (lesson?.isOpen === true)
-    return [...lesson.pace, ...(lesson.panes.showsWrites ? slowWrites(commands) : [])];
+  if (lesson?.isOpen === true) {
+    const { showsWrites, showsElection } = lesson.panes;
+    const writes = showsWrites && !showsElection ? slowWrites(commands) : [];
+    return [...lesson.pace, ...writes, ...slowMessages(lesson.stops)];
+  }
   const hold = holdAt === null ? [] : [{ from: holdAt, to: Number.MAX_SAFE_INTEGER, rate: 0 }];
   return [...hold, ...captionPace(state), ...stepPace(state, episodes)];
 }

@@ -1,11 +1,11 @@
 import { WATCHABLE_CONFIG } from '../../document/defaults.ts';
 import { at, DRILL_LOAD } from '../drill.ts';
 import { scenarioOf } from '../story.ts';
+import { IDLE_READER } from './basics-turns.ts';
 
-/** Every story with an election or a merge has a complication. These two runs have none, and one writer. */
+/** Every story with an election or a merge has a complication. These two runs have none. */
 const PLAIN = {
   config: WATCHABLE_CONFIG,
-  workload: [{ ...DRILL_LOAD, threads: 1, readPercent: 0, startAtUs: 0, endAtUs: at(7) }],
   untilUs: at(8),
   rate: 0.2,
 };
@@ -18,8 +18,11 @@ export const ELECTION = scenarioOf({
     'The leader of a Region dies. The other stores elect a new one, which the old one follows when it returns.',
   seed: 2,
   cluster: { splitKeys: [] },
+  workload: [IDLE_READER],
   commands: [
+    { at: at(0.5), do: 'put', key: 'a', value: '1' },
     { at: at(1.6), do: 'kill', process: 'store-1' },
+    { at: at(1.61), do: 'put', key: 'a', value: '2' },
     { at: at(4), do: 'restart', process: 'store-1' },
   ],
 });
@@ -31,5 +34,6 @@ export const MERGE = scenarioOf({
   shows: 'A Region stops taking writes, and its neighbour takes over its keys.',
   seed: 1,
   cluster: { splitKeys: ['m'] },
+  workload: [{ ...DRILL_LOAD, threads: 1, readPercent: 0, startAtUs: 0, endAtUs: at(7) }],
   commands: [{ at: at(2), do: 'mergeRegion', region: 1 }],
 });

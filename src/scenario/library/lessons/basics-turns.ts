@@ -77,23 +77,23 @@ export const ELECTION_TURN: Turn = {
   switches: STORES.map((store) => killSwitch(`store ${store}`, `store-${store}`)),
   answers: answers(
     {
-      dark: 'All three stores are down, but their disks still hold **the Region**. Restart two, and they will elect a leader.',
+      dark: 'All three stores are down, but **their disks** still hold the log. Restart two, and they will elect a leader.',
       alone:
         'No: **store {store}** is one of three, which is no majority. Alone, it can neither win an election nor commit a write.',
       electing:
-        '**The Region** has no leader, but {running} stores are enough to elect one. They wait for a timer to run out.',
+        'There is no leader, but {running} stores are enough to elect one. They wait for **a timer** to run out.',
       led: '**Store {store} leads**, elected for term {term}. It can commit writes, because {running} running stores of three are a majority.',
     },
     ({ stores, peers }) => {
       const up = stores.filter(({ health }) => health === 'up').map(({ id }) => id);
       const [first, running] = [up[0], up.length];
-      if (first === undefined) return { kind: 'dark', points: 'region:1' };
-      if (running === 1) return { kind: 'alone', figures: { store: first }, points: `peer:1@${first}` };
+      if (first === undefined) return { kind: 'dark', points: 'write:disks' };
+      if (running === 1) return { kind: 'alone', figures: { store: first }, points: `write:store-${first}` };
       const leader = peers.find(({ role, store }) => role === 'leader' && up.includes(store));
       if (leader === undefined)
-        return { kind: 'electing', figures: { running }, points: 'region:1', rate: RATES.election };
+        return { kind: 'electing', figures: { running }, points: 'write:timer', rate: RATES.election };
       const { store, term } = leader;
-      return { kind: 'led', figures: { store, term, running }, points: `peer:1@${store}` };
+      return { kind: 'led', figures: { store, term, running }, points: `write:store-${store}` };
     },
   ),
 };

@@ -1,11 +1,11 @@
 import type { Panes } from '../staging.ts';
 import { ELECTION, MERGE } from './basics-runs.ts';
 import { DISK_TURN, ELECTION_TURN, IDLE_READER, REGION_TURN } from './basics-turns.ts';
-import { at, PICTURE_ALONE, type PathStep } from './step.ts';
+import { at, type PathStep } from './step.ts';
 
 const WRITES: Panes = { showsWrites: true };
+const VOTES: Panes = { showsWrites: true, showsElection: true };
 const CLUSTER: Panes = { hides: ['chart'], conceals: ['timestamps'], isLarge: true };
-const LOG: Panes = { hides: PICTURE_ALONE, showsLog: true, conceals: ['terms'] };
 
 export const BASICS: readonly PathStep[] = [
   {
@@ -85,22 +85,22 @@ export const BASICS: readonly PathStep[] = [
         on: at(3.45),
         caption:
           'The rule: a follower confirms only what is on its disk. Without it, the client is told OK, and **its write is lost**.',
-        points: 'run:receipt',
-        pairOf: 'R-ACK-AFTER-PERSIST',
-        panes: { conceals: ['terms'] },
+        points: 'write:loss',
+        without: 'R-ACK-AFTER-PERSIST',
       },
     ],
   },
   {
     run: ELECTION,
-    panes: CLUSTER,
+    panes: { ...VOTES, showsTimers: true },
     stops: [
       {
         id: 'heartbeats',
         on: at(1.5),
         caption:
-          'A range of keys, a Region, has a copy in each data centre, or zone. **Its leader** sends writes, and heartbeats: “I am alive.”',
-        points: 'peer:1@1',
+          'What if the leader dies? Its followers must notice, so it sends them **heartbeats** for as long as it lives.',
+        points: 'write:speech',
+        panes: { conceals: ['timers', 'terms'] },
         button: 'Kill store 1',
       },
       {
@@ -108,60 +108,65 @@ export const BASICS: readonly PathStep[] = [
         on: at(2.2),
         caption:
           'Nobody is told of the death. But each follower has **a timer** of random length, and no heartbeat resets it any more.',
-        points: 'peer:1@3',
+        points: 'write:timer',
+        panes: { conceals: ['terms'] },
         button: 'Let it run out',
       },
       {
         id: 'request',
-        on: at(2.579),
+        on: at(2.5786),
+        slowMotion: { from: 2_578_100, to: 2_578_600 },
         caption:
           'Store 3’s timer ran out first, so it is **a candidate**. It begins a new numbered term of office, and asks for votes.',
-        points: 'peer:1@3',
+        points: 'write:candidate',
         button: 'Count the votes',
       },
       {
         id: 'elected',
         on: at(2.75),
+        slowMotion: { from: 2_578_600, to: 2_580_600 },
         caption:
           'Its own vote and store 2’s are **a majority**, so it leads. Each store votes once per term, so no term has two leaders.',
-        points: 'peer:1@3',
+        points: 'write:count',
         button: 'Restart store 1',
       },
       {
         id: 'returned',
-        on: at(5.2),
+        on: at(4.08),
+        slowMotion: { from: 4_074_200, to: 4_076_300 },
         caption:
-          '**The old leader** is back. It hears of the newer term, follows store 3, and gets the writes it missed. This protocol is Raft.',
-        points: 'peer:1@1',
+          '**The old leader** is back. It hears of the newer term, follows store 3, and gets the write it missed. This protocol is Raft.',
+        points: 'write:store-1',
       },
       {
         id: 'kill-stores',
         on: at(5.2),
         caption:
           'Your turn: kill **the leader**, or any other store, and restart them. Can one store alone elect itself?',
-        points: 'peer:1@3',
+        points: 'write:leader',
         ...ELECTION_TURN,
       },
     ],
   },
   {
     story: 'incomplete-log',
-    panes: LOG,
+    panes: VOTES,
     stops: [
       {
         id: 'behind',
         on: at(2.9),
         caption:
-          'May any store lead? Each row is a store’s log. The second write is committed, but **store 3** has not received it yet.',
-        points: 'log:3',
+          'May any store lead? The second write is committed, but its way to store 3 is slow, so it is **still missing** there.',
+        points: 'write:missing',
         button: 'Let it ask for votes',
       },
       {
         id: 'refused',
         on: at(3.1),
+        slowMotion: { from: 3_002_400, to: 3_004_600 },
         caption:
-          'Store 3 asks for votes, and both others refuse. Followers copy their leader’s log, and store 3’s lacks **the second write**.',
-        points: 'entry:second',
+          'Store 3 asks for votes, and **both others refuse**. A leader’s log overrules all others, and store 3’s lacks the second write.',
+        points: 'write:refusal',
         button: 'Vote for it anyway',
       },
       {
@@ -169,8 +174,8 @@ export const BASICS: readonly PathStep[] = [
         on: at(3.1),
         caption:
           'The rule: never vote for a log that is behind your own. Without it, store 3 wins, and **a committed write is lost**.',
-        points: 'run:receipt',
-        pairOf: 'R-VOTE-LOG-CHECK',
+        points: 'write:loss',
+        without: 'R-VOTE-LOG-CHECK',
       },
     ],
   },
@@ -181,23 +186,28 @@ export const BASICS: readonly PathStep[] = [
       {
         id: 'one',
         on: at(1),
-        caption: 'Here **one Region** holds all keys. The dots above it are the client’s requests.',
+        caption:
+          'A range of keys is a Region. **This one** holds all keys. Its leader appends writes to a copy in each data centre, or zone.',
         points: 'region:1',
+        panes: { showsLoad: false, showsPd: false },
       },
       {
         id: 'hot',
         on: at(1.8),
         caption:
-          '**The leader’s bar** shows its requests per second. A Region that stays this busy is hot, and its keys are split in two.',
+          'The dots are requests, and **the leader** counts them per second. A Region that stays this busy is hot, and is split in two.',
         points: 'peer:1@1',
+        panes: { showsPd: false },
         button: 'Split the Region',
       },
       {
         id: 'halves',
         on: at(2.49),
         caption:
-          'Each half is a Region, with its own log and its own leader. But no data has moved, and **store 1** leads both.',
+          'Each half is a Region, with an election and a leader of its own. But no data has moved, and **store 1** leads both.',
         points: 'store:1',
+        // A rate is that of the last second, most of which came before the split.
+        panes: { showsLoad: false, showsPd: false },
         button: 'Move a leader',
       },
       {
@@ -217,7 +227,7 @@ export const BASICS: readonly PathStep[] = [
         id: 'small',
         on: at(1.9),
         caption:
-          'Every Region costs heartbeats, however little it holds. So PD merges a small one, such as **Region 1**, into its neighbour.',
+          'Every Region costs messages: the arrows. To save them, PD can merge **Region 1** into its neighbour, if both are small.',
         points: 'region:1',
         button: 'Begin the merge',
       },
@@ -225,7 +235,7 @@ export const BASICS: readonly PathStep[] = [
         id: 'frozen',
         on: at(2.054),
         caption:
-          'First, Region 1 **stops taking writes**. That decision goes through its log, so all three copies stop with the same data.',
+          'First, Region 1 **takes no more writes**. Its leader has told the followers, so all three copies stop with the same data.',
         points: 'peer:1@1',
         button: 'Finish the merge',
       },
@@ -233,14 +243,14 @@ export const BASICS: readonly PathStep[] = [
         id: 'merged',
         on: at(2.4),
         caption:
-          'Milliseconds later, **Region 2** took over those keys on every store. A write that comes in between is simply sent again.',
+          'Milliseconds later, **Region 2** has taken over those keys on every store. Its leader now takes all writes.',
         points: 'peer:2@2',
       },
       {
         id: 'reshape',
         on: at(2.4),
         caption:
-          'Your turn: split and merge **the Regions**, and move their leaders. Can you give every store a Region to lead?',
+          'Your turn: split **the Region**, merge the parts, or move their leaders. Can you give every store a Region to lead?',
         points: 'stage:regions',
         ...REGION_TURN,
       },

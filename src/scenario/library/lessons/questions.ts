@@ -37,8 +37,8 @@ export const QUESTIONS = {
   leader: {
     path: 'basics',
     before: 'timer',
-    asks: '**The leader**, store 1, is about to die. How long will the Region’s writes wait?',
-    points: 'peer:1@1',
+    asks: '**The leader**, store 1, is about to die. How long will the client’s next write wait?',
+    points: 'write:leader',
     right: 'timeout',
     options: {
       trip: [

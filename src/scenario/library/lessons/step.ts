@@ -1,4 +1,4 @@
-import { US_PER_S } from '../../../model/time.ts';
+import { US_PER_S, type SimTime } from '../../../model/time.ts';
 import type { Beat, ScenarioCommand, ScenarioDoc } from '../../document/document.ts';
 import type { StoryId } from '../catalogue.ts';
 import type { Pane, Panes } from '../staging.ts';
@@ -11,6 +11,10 @@ export interface Stop extends Beat {
   readonly panes?: Panes;
   /** The runs with and without this rule stand side by side, in the picture's place. */
   readonly pairOf?: string;
+  /** The scene of the writes shows how the run ends without this rule. */
+  readonly without?: string;
+  /** This part of the way to it is so slow that messages are seen to travel. */
+  readonly slowMotion?: { readonly from: SimTime; readonly to: SimTime };
   /** They make it a Your turn stop, which has a fixed moment and is the last of its step. */
   readonly switches?: readonly Switch[];
   /** After a press, an answer replaces the caption for as long as it is true. */
@@ -37,7 +41,8 @@ export type PathStep = { readonly panes?: Panes; readonly stops: readonly Stop[]
 export const PICTURE_ALONE: readonly Pane[] = ['cluster', 'regions', 'sink', 'chart'];
 export const WITH_REGIONS: readonly Pane[] = ['cluster', 'sink', 'chart'];
 
-export function beatOf({ panes: _panes, pairOf: _pairOf, ...beat }: Stop): Beat {
+export function beatOf(stop: Stop): Beat {
+  const { panes: _panes, pairOf: _pairOf, without: _without, slowMotion: _slowMotion, ...beat } = stop;
   return beat;
 }
 

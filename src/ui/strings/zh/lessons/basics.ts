@@ -32,7 +32,7 @@ export const basics = {
   ],
   'disk-rule': ['规则：follower 只确认已落盘的写入。没有这条规则，客户端得到了 OK，**写入却丢失了**。'],
   heartbeats: [
-    '一段 key 范围称为 Region，它在每个数据中心（可用区）都有一个副本。**它的 leader** 发送写入，也不断发送心跳，表示自己还在。',
+    '如果 leader 宕机了呢？follower 必须能发现，所以 leader 只要还在运行，就不断向它们发送**心跳**。',
     '终止 store 1',
   ],
   timer: [
@@ -57,37 +57,39 @@ export const basics = {
     '重启 store 3',
   ],
   behind: [
-    '任何 store 都能当 leader 吗？每一行是一个 store 的日志。第二次写入已提交，但 **store 3** 还没有收到。',
+    '任何 store 都能当 leader 吗？第二次写入已提交，但通往 store 3 的网络很慢，那里**仍然缺失**。',
     '让它请求投票',
   ],
   refused: [
-    'store 3 请求投票，另外两个都拒绝了。follower 要以 leader 的日志为准，而 store 3 的日志缺少**第二次写入**。',
+    'store 3 请求投票，**另外两个都拒绝了**。一切以 leader 的日志为准，而 store 3 的日志缺少第二次写入。',
     '仍然投票给它',
   ],
   'vote-rule': [
     '规则：不投票给日志比自己旧的候选者。没有这条规则，store 3 会当选，**已提交的写入随之丢失**。',
   ],
-  one: ['这里**一个 Region** 包含了所有 key。它上方的圆点是客户端的请求。'],
+  one: [
+    '一段 key 范围称为 Region，**这一个**包含了所有 key。它的 leader 把写入追加到各数据中心（可用区）的副本。',
+  ],
   hot: [
-    '**leader 的横条**显示它每秒的请求数。持续这么繁忙的 Region 称为热点，会被分裂成两个 key 范围。',
+    '圆点是请求，**leader** 统计每秒的请求数。持续这么繁忙的 Region 称为热点，会被一分为二。',
     '分裂 Region',
   ],
   halves: [
-    '每一半都是一个 Region，有自己的日志和 leader。但数据没有搬迁，两个 leader 都在 **store 1** 上。',
+    '每一半都是一个 Region，各自选举 leader。但数据没有搬迁，两个 leader 都在 **store 1** 上。',
     '迁移 leader',
   ],
   spread: ['集群的管理者 Placement Driver（PD）把**一个 leader** 迁到了 store 2。现在两个 store 分担负载。'],
   small: [
-    'Region 再小，也要发送心跳。所以 PD 会把小的 Region（例如 **Region 1**）并入相邻的 Region。',
+    '每个 Region 都要发送消息（图中的箭头）。如果两个 Region 都很小，PD 可以把 **Region 1** 并入相邻的那个。',
     '开始合并',
   ],
   frozen: [
-    '首先，Region 1 **停止接收写入**。这个决定也写入它的日志，所以三个副本停下时数据完全相同。',
+    '首先，Region 1 **不再接收写入**。它的 leader 已通知 follower，所以三个副本停下时数据完全相同。',
     '完成合并',
   ],
-  merged: ['几毫秒后，**Region 2** 在每个 store 上接管了这些 key。期间到达的写入只需重发。'],
+  merged: ['几毫秒后，**Region 2** 在每个 store 上接管了这些 key。现在所有写入都由它的 leader 接收。'],
   reshape: [
-    '轮到你了：分裂、合并 **Region**，并迁移 leader。你能让每个 store 上都有 leader 吗？',
+    '轮到你了：分裂**这个 Region**，再合并，或者迁移 leader。你能让每个 store 上都有 leader 吗？',
     '分裂',
     '合并',
     '迁移 leader',
@@ -100,13 +102,9 @@ export const basics = {
   'stall-disks/answered': [
     '客户端已得到 a={value} 的 OK，因为**多数磁盘**已保存了它。只卡住一块磁盘，挡不住写入。',
   ],
-  'kill-stores/dark': [
-    '三个 store 都宕机了，但**这个 Region** 仍在它们的磁盘上。重启两个，就能选出 leader。',
-  ],
+  'kill-stores/dark': ['三个 store 都宕机了，但日志仍在**它们的磁盘**上。重启两个，就能选出 leader。'],
   'kill-stores/alone': ['不能：**store {store}** 只占三分之一，不是多数。它独自既不能当选，也不能提交写入。'],
-  'kill-stores/electing': [
-    '**这个 Region** 没有 leader，但 {running} 个 store 足以选出一个。它们在等定时器超时。',
-  ],
+  'kill-stores/electing': ['现在没有 leader，但 {running} 个 store 足以选出一个。它们在等**定时器**超时。'],
   'kill-stores/led': [
     '**store {store} 是 leader**，任期为 {term}。三个 store 中有 {running} 个在运行，构成多数，所以可以提交写入。',
   ],

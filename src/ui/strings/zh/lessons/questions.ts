@@ -13,7 +13,7 @@ export const questions: Record<QuestionId, Pick<Question, 'asks' | 'options'>> =
     },
   },
   leader: {
-    asks: '**leader** store 1 即将宕机。这个 Region 的写入要等多久？',
+    asks: '**leader** store 1 即将宕机。客户端的下一次写入要等多久？',
     options: {
       trip: ['一次往返', '选出新 leader 确实差不多这么快，但要先等某个 follower 的定时器超时。'],
       heartbeat: ['一次心跳', '丢一次心跳可能只是网络延迟，follower 至少要等五个心跳周期。'],

@@ -1,0 +1,68 @@
+import { X } from 'lucide-react';
+import type { StoreId } from '../../../model/ids.ts';
+import type { Refusal } from '../../../model/waits.ts';
+import { writeWords } from '../../causes/log-entries.tsx';
+import { timeLeft } from '../../causes/timer.ts';
+import { say } from '../../strings/index.ts';
+import { placed } from './placed.ts';
+import type { ElectionTimer } from './scene.ts';
+import type { Talk } from './talk.ts';
+import './election.css';
+
+/** A store's election timer: a dial that empties. */
+export function Timer({ share, overdue }: ElectionTimer) {
+  const words = say.course.scene;
+  const left = overdue === undefined ? words.timer : timeLeft(overdue);
+  return (
+    <p className="write-timer" data-parts="write:timer" data-overdue={overdue !== undefined || undefined}>
+      <svg viewBox="0 0 36 40" aria-hidden="true">
+        <path d="M13 2h10m-5 0v4" />
+        <circle cx="18" cy="22" r="16" />
+        <circle cx="18" cy="22" r="6.5" pathLength="1" strokeDasharray={`${share} 1`} />
+      </svg>
+      <span>{share === 0 ? words.ranOut : left}</span>
+    </p>
+  );
+}
+
+/** What a store says, in its row. */
+export function Speech({ talk: { speaker, says, answers }, store }: { talk: Talk; store: StoreId }) {
+  const words = say.course.scene;
+  if (store === speaker)
+    return (
+      <q className="write-speech" data-parts="write:speech" data-speaker="">
+        {typeof says === 'string' ? words.says[says] : words.sends(writeWords(says))}
+      </q>
+    );
+  const refusal = answers.find((answer) => answer.store === store)?.refusal;
+  if (refusal === undefined) return null;
+  const reasons: Partial<Record<Refusal, string>> = words.refusals;
+  return refusal === null ? (
+    <q className="write-speech">{words.yes}</q>
+  ) : (
+    <q className="write-speech" data-parts="write:refusal" data-refusal="">
+      {reasons[refusal] ?? words.no}
+    </q>
+  );
+}
+
+/** Requests run down the left of what the stores say, and replies up its right. */
+export function Messages({ talk: { speaker, messages }, rows }: { talk: Talk; rows: readonly StoreId[] }) {
+  return messages.map(({ from, to, share, isLost }) => {
+    const [start, end] = [rows.indexOf(from), rows.indexOf(to)];
+    return (
+      <i
+        key={`${from}>${to}`}
+        className="write-message"
+        style={placed({ row: Math.min(start, end), rows: Math.abs(end - start), share })}
+        data-reply={from !== speaker || undefined}
+        data-up={end < start || undefined}
+        data-flying={share < 1 || undefined}
+        data-lost={isLost || undefined}
+        aria-hidden="true"
+      >
+        {isLost && share === 1 && <X />}
+      </i>
+    );
+  });
+}

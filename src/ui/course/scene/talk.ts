@@ -1,0 +1,102 @@
+import type { Frame, PeerRow } from '../../../model/frame.ts';
+import type { StoreId } from '../../../model/ids.ts';
+import type { SimTime } from '../../../model/time.ts';
+import type { Answer, RoundRow } from '../../../model/waits.ts';
+import { clamp } from '../../base/geometry.ts';
+import { storeIdOf } from '../../base/server-name.ts';
+import type { Write } from '../../subjects/replicas.ts';
+import type { FollowedPut } from './writes.ts';
+
+export interface Message {
+  readonly from: StoreId;
+  readonly to: StoreId;
+  /** How much of its way it has come, from 0 to 1. */
+  readonly share: number;
+  /** Its receiver is down. */
+  readonly isLost: boolean;
+}
+
+/** What one store tells the others, and what they answer. */
+export interface Talk {
+  readonly speaker: StoreId;
+  readonly says: 'heartbeat' | 'vote' | Write;
+  readonly messages: readonly Message[];
+  /** Only an election has any. The candidate's own vote is among them. */
+  readonly answers: readonly Answer[];
+}
+
+/** The one exchange that matters most: an election, else a write that a store has missed, else heartbeats. */
+export function talkAt(frame: Frame, puts: readonly FollowedPut[], now: SimTime): Talk | null {
+  const [leader] = frame.peers
+    .filter(({ role, store }) => role === 'leader' && isUp(frame, store))
+    .sort((a, b) => b.term - a.term);
+  const round = electionIn(frame, leader);
+  if (round !== undefined) return votes(frame, round, now);
+  if (leader === undefined) return null;
+  return catchingUp(frame, leader.store, puts, now) ?? heartbeats(frame, leader, now);
+}
+
+/** The newest election, unless its candidate has died or another store leads by now. */
+function electionIn(frame: Frame, leader: PeerRow | undefined): RoundRow | undefined {
+  const [round] = frame.rounds
+    .filter(({ what, asker }) => (what === 'vote' || what === 'pre-vote') && isUp(frame, asker))
+    .sort((a, b) => b.since - a.since);
+  if (round === undefined || round.ended === null) return round;
+  const winner = round.what === 'vote' && round.ended.isWon ? round.asker : undefined;
+  return winner === leader?.store ? round : undefined;
+}
+
+function votes(frame: Frame, { what, asker, answers, ended }: RoundRow, now: SimTime): Talk {
+  const messages = frame.stores.flatMap(({ id }) => {
+    if (id === asker) return [];
+    const answer = answers.find(({ store }) => store === id);
+    const isLost = answer === undefined && !isUp(frame, id);
+    const request = flying(frame, what, asker, id, now);
+    if (answer === undefined) return request ?? (isLost ? { ...arrived(asker, id), isLost } : []);
+    const reply = flying(frame, `${what} reply`, id, asker, now);
+    const isBack = answer.isCounted || ended?.isWon === true;
+    return [arrived(asker, id), ...(reply ? [reply] : []), ...(!reply && isBack ? [arrived(id, asker)] : [])];
+  });
+  return { speaker: asker, says: 'vote', messages, answers };
+}
+
+function catchingUp(frame: Frame, leader: StoreId, puts: readonly FollowedPut[], now: SimTime): Talk | null {
+  for (const { key, value, copies } of puts) {
+    const messages = frame.stores.flatMap(({ id }, row) => {
+      if (id === leader || !isUp(frame, id)) return [];
+      if (copies[row]?.state === 'missing') return flying(frame, 'append', leader, id, now) ?? [];
+      return copies[row]?.isFresh === true ? arrived(leader, id) : [];
+    });
+    if (messages.length > 0) return { speaker: leader, says: { key, value }, messages, answers: [] };
+  }
+  return null;
+}
+
+/** The arrow to a follower stands for as long as no heartbeat is overdue there. */
+function heartbeats(frame: Frame, leader: PeerRow, now: SimTime): Talk {
+  const isOverdue = (store: StoreId) =>
+    frame.timers.some(({ what, owner }) => what === 'election' && storeIdOf(owner) === store);
+  const messages = frame.peers.flatMap(({ store, lead }) => {
+    if (store === leader.store || !isUp(frame, store)) return [];
+    if (lead === leader.peer && !isOverdue(store)) return arrived(leader.store, store);
+    return flying(frame, 'heartbeat', leader.store, store, now) ?? [];
+  });
+  return { speaker: leader.store, says: 'heartbeat', messages, answers: [] };
+}
+
+function flying(frame: Frame, label: string, from: StoreId, to: StoreId, now: SimTime): Message | undefined {
+  const flight = frame.flights.find(
+    (each) => each.label === label && storeIdOf(each.from) === from && storeIdOf(each.to) === to,
+  );
+  if (flight === undefined) return undefined;
+  const share = clamp((now - flight.sentAt) / (flight.dueAt - flight.sentAt), 0, 1);
+  return { from, to, share, isLost: !isUp(frame, to) };
+}
+
+function arrived(from: StoreId, to: StoreId): Message {
+  return { from, to, share: 1, isLost: false };
+}
+
+function isUp({ stores }: Frame, store: StoreId): boolean {
+  return stores.some(({ id, health }) => id === store && health === 'up');
+}

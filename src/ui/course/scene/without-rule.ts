@@ -1,0 +1,31 @@
+import type { Frame } from '../../../model/frame.ts';
+import type { SimTime } from '../../../model/time.ts';
+import type { ScenarioDoc } from '../../../scenario/document/document.ts';
+import { withRule } from '../../../scenario/rules/index.ts';
+import type { EngineCalls } from '../../../worker/protocol.ts';
+import { kindsFor } from '../../subjects/kinds.ts';
+import { recordsFor, type Subject } from '../../subjects/subject.ts';
+import type { Moment } from './scene.ts';
+
+const LOG: Subject = { is: 'log', region: 1, line: null };
+const BUDGET_MS = 200;
+
+/** The end of a run without a rule. A frame soon forgets an election, so those of the stop's moment are kept. */
+export async function endWithout(
+  engine: Pick<EngineCalls, 'load' | 'advance' | 'trace'>,
+  run: ScenarioDoc,
+  rule: string,
+  stopAt: SimTime,
+): Promise<Moment> {
+  const broken = { ...run, rules: withRule(run.rules, rule, false), stopOnViolation: false };
+  const loaded = await engine.load(broken, null, kindsFor(LOG));
+  if (!loaded.ok) throw new Error(loaded.error);
+  const frameAt = async (at: SimTime): Promise<Frame> => {
+    const { frame } = await engine.advance(at, BUDGET_MS);
+    return frame.at >= at || frame.run !== 'running' ? frame : frameAt(at);
+  };
+  const { rounds } = await frameAt(stopAt);
+  const frame = await frameAt(run.untilUs);
+  const records = await recordsFor(LOG, frame.at, (filter) => engine.trace(filter));
+  return { frame: { ...frame, rounds }, records, commands: run.commands, now: frame.at };
+}
