@@ -19,7 +19,7 @@ const shown = RULES.filter(({ story, guards }) => story !== '' && guards.length 
 const taught = new Set(
   Object.values(PATHS)
     .flat()
-    .flatMap(({ stops }) => stops.map(({ pairOf }) => pairOf)),
+    .flatMap(({ stops }) => stops.map(({ pairOf, without }) => pairOf ?? without)),
 );
 
 /** The rules of the course, and one for each kind of damage. `engine/sweep/exhibits.test.ts` breaks every rule in every run. */

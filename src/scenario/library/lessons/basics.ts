@@ -187,7 +187,7 @@ export const BASICS: readonly PathStep[] = [
         id: 'one',
         on: at(1),
         caption:
-          'A range of keys is a Region. **This one** holds all keys. Its leader appends writes to a copy in each data centre, or zone.',
+          'A range of keys is a Region. **This one** holds all keys. Its leader appends writes to copies in other data centres, or zones.',
         points: 'region:1',
         panes: { showsLoad: false, showsPd: false },
       },
