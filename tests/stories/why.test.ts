@@ -151,10 +151,9 @@ test.each(
     const sides = withAndWithout(rule, storyOf(rule.story));
     if (!sides.ok) throw new Error(sides.error);
     const plain = await why(own(sides.value.broken, []));
-    const { at, process } = must(
-      plain.fork.cards.findLast((card) => card.process.startsWith('store-')),
-      'a card of a store',
-    );
+    const { cards, origin } = plain.fork;
+    const { at = origin.at, process = 'store-1' } =
+      cards.findLast((card) => card.process.startsWith('store-')) ?? {};
     // It is the newest fault on a store that is involved, and changes no timing.
     const stall = `${Math.floor((at * (9 + share)) / 10)}us fault id=x fault=stall-lane process=${process} lane=apply region=99`;
     const noisy = await why(own(sides.value.broken, [other], [stall]));

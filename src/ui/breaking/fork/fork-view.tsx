@@ -4,7 +4,7 @@ import type { CSSProperties } from 'react';
 import type { Fork } from '../../../model/fork.ts';
 import type { SimTime } from '../../../model/time.ts';
 import { tellRule } from '../../strings/index.ts';
-import { useWindowSize } from '../../widgets/use-venue.ts';
+import { useVenue, useWindowSize } from '../../widgets/use-venue.ts';
 import type { Both } from '../run-both.ts';
 import { Arrows } from './arrows.tsx';
 import { LEAD_IN_PX, NAMES_PX } from './history/extents.ts';
@@ -31,6 +31,8 @@ interface ForkProps {
 export function ForkView({ fork, both, onOpen }: ForkProps) {
   const { title, leadUp, open, step: stepLabel } = words();
   const isWide = useWindowSize().w >= WIDE_PX;
+  // On a large screen a history grows like the words around it. It never shrinks, since its labels would be too small.
+  const scale = Math.max(1, useVenue().unit);
   const { told, race } = useMemo(() => {
     const all = tellFork(fork, both);
     return { told: all, race: fork.history && tellHistory(fork, fork.history, all.names) };
@@ -49,7 +51,7 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
   const size = {
     '--cards': Math.max(1, cards.length),
     '--lanes': Math.max(1, lanes.length),
-    '--lead-in': `${NAMES_PX + LEAD_IN_PX}px`,
+    '--lead-in': `${(NAMES_PX + LEAD_IN_PX) * scale}px`,
   } as CSSProperties;
   return (
     <section
@@ -118,7 +120,7 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
           ))}
         </ol>
       </div>
-      {layout === 'race' && race !== null && <HistoryPicture told={race} shown={shown} />}
+      {layout === 'race' && race !== null && <HistoryPicture told={race} {...{ shown, scale }} />}
       <Endings {...{ fork, both, told, without, pair, onOpen }} />
       <div className="fork-notes">
         <Needs {...needs} isProved={fork.needs.isProved} />

@@ -13,9 +13,10 @@ import './history.css';
 const LANE_PX = 32;
 
 /** A lane for each process, with its states as bars and its messages as arrows. It shows the first `shown` steps. */
-export function HistoryPicture({ told, shown }: { told: ToldHistory; shown: number }) {
+export function HistoryPicture({ told, shown, scale }: { told: ToldHistory; shown: number; scale: number }) {
   const frame = useRef<HTMLElement>(null);
-  const { w, h } = useSize(frame);
+  const size = useSize(frame);
+  const [w, h] = [size.w / scale, size.h / scale];
   const layout = useMemo(() => (w === 0 ? null : layoutHistory(told, w, h)), [told, w, h]);
   const least = useMemo(
     () => (w === 0 ? LANE_PX * told.lanes.length : layoutHistory(told, w, 0).height),
@@ -27,9 +28,16 @@ export function HistoryPicture({ told, shown }: { told: ToldHistory; shown: numb
     )
     .join(' ');
   return (
-    <figure ref={frame} className="history" aria-label={name} style={{ minHeight: least }}>
+    <figure ref={frame} className="history" aria-label={name} style={{ minHeight: least * scale }}>
       {layout !== null && (
-        <svg width={w} height={layout.height} aria-hidden="true" fontSize={FONT.px} fontWeight={FONT.weight}>
+        <svg
+          width={size.w}
+          height={layout.height * scale}
+          viewBox={`0 0 ${w} ${layout.height}`}
+          aria-hidden="true"
+          fontSize={FONT.px}
+          fontWeight={FONT.weight}
+        >
           <Lanes {...{ told, layout, shown }} />
         </svg>
       )}
