@@ -23,6 +23,9 @@ import { RACES } from './races.ts';
 /** It sizes a cache when a store is built, and is not consulted again. */
 const WITHOUT_STEP = ['R-BATCH-LIST'];
 
+/** Another store has already made the same mistake, and breaks the check later. */
+const ON_SEVERAL_STORES = ['R-TXN-CONFLICT-CHECK'];
+
 afterEach(() => speak('en'));
 
 /** A whole run of the ordinary engine, without keyframes. With `rule`, that holds from a moment on. */
@@ -62,7 +65,7 @@ test.each(partOf(BREAKABLE_RULES, 12).map(({ id }) => id))(
     expect(cards.length).toBeGreaterThanOrEqual(2);
     expect(cards.length).toBeLessThanOrEqual(6);
     expect(cards.filter(({ isStep }) => isStep)).toHaveLength(WITHOUT_STEP.includes(rule) ? 0 : 1);
-    expect(['clean', 'spared']).toContain(fork.ending);
+    expect(ON_SEVERAL_STORES.includes(rule) ? ['later'] : ['clean', 'spared']).toContain(fork.ending);
     expect(fork.needs.isProved).toBe(true);
     expect(both.halves === null && fork.history !== null, 'drawn as a race').toBe(RACES.includes(rule));
     expect(RECORDED.map(({ kind }) => kind)).toContain(origin.says[0]);
