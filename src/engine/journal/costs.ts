@@ -35,7 +35,11 @@ export function outagesOf(track: Track, from: SimTime, to: SimTime): Cost[] {
       from: outage.from,
       to: outage.to,
       peak: null,
-      causes: mainOf(causes),
+      // A later failure may hide the one that began the outage, although that still holds.
+      causes: mainOf(
+        causes,
+        causes.find(({ isFailure }) => isFailure),
+      ),
     };
   });
 }
@@ -87,13 +91,15 @@ function causesAt(track: Track, { at, us: lagUs }: LagPoint): CostCause[] {
 }
 
 /** The steps of a recovery follow from a failure, so they are named after it, and only if they took longer. */
-function mainOf(causes: readonly CostCause[]): CostCause[] {
+function mainOf(causes: readonly CostCause[], earliest?: CostCause): CostCause[] {
   const [first, ...rest] = causes.toSorted(
     (a, b) => Number(b.isFailure) - Number(a.isFailure) || b.us - a.us,
   );
   if (first === undefined) return [];
   const second = rest.find(
-    (each) => each.us > (each.isFailure ? SECOND_SHARE : 1) * first.us && !isAmong(each, first),
+    (each) =>
+      (each === earliest || each.us > (each.isFailure ? SECOND_SHARE : 1) * first.us) &&
+      !isAmong(each, first),
   );
   return second === undefined ? [first] : [first, second];
 }
