@@ -97,8 +97,8 @@ test('the table calls data lost only once undo has begun', () => {
     return rowsOf('undo', columnsOf({ design: 'undo', own, baseline: null }))[0];
   };
   expect([lostAt(7), lostAt(9)]).toEqual([
-    { name: 'Would lose (RPO)', cells: ['1.9 s'] },
-    { name: 'Data lost (RPO)', cells: ['1.9 s'] },
+    { id: 'atRiskMs', name: 'Would lose (RPO)', cells: ['1.9 s'] },
+    { id: 'atRiskMs', name: 'Data lost (RPO)', cells: ['1.9 s'] },
   ]);
 });
 

@@ -71,28 +71,7 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
             <span>{lane}</span>
           </p>
         ))}
-        <span className="fork-steps">
-          <button
-            type="button"
-            className="btn"
-            aria-label={words().earlier}
-            title={`${words().earlier} (←)`}
-            aria-disabled={shown <= 1}
-            onClick={() => move(-1)}
-          >
-            <ChevronLeft size={15} aria-hidden="true" />
-          </button>
-          <button
-            type="button"
-            className="btn"
-            aria-label={words().further}
-            title={`${words().further} (→)`}
-            aria-disabled={shown >= cards.length}
-            onClick={() => move(1)}
-          >
-            <ChevronRight size={15} aria-hidden="true" />
-          </button>
-        </span>
+        <StepButtons {...{ shown, move }} count={cards.length} />
         <ol>
           {cards.map((card, i) => (
             <li
@@ -128,6 +107,33 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
       </div>
       {layout !== 'race' && <Arrows arrows={fork.arrows} hasMessages={layout === 'lanes'} />}
     </section>
+  );
+}
+
+function StepButtons({ shown, count, move }: { shown: number; count: number; move: (by: number) => void }) {
+  return (
+    <span className="fork-steps">
+      <button
+        type="button"
+        className="btn"
+        aria-label={words().earlier}
+        title={`${words().earlier} (←)`}
+        aria-disabled={shown <= 1}
+        onClick={() => move(-1)}
+      >
+        <ChevronLeft size={15} aria-hidden="true" />
+      </button>
+      <button
+        type="button"
+        className="btn"
+        aria-label={words().further}
+        title={`${words().further} (→)`}
+        aria-disabled={shown >= count}
+        onClick={() => move(1)}
+      >
+        <ChevronRight size={15} aria-hidden="true" />
+      </button>
+    </span>
   );
 }
 
