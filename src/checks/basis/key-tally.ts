@@ -51,6 +51,10 @@ export class KeyTally<Status> {
     return [...this.groups].map(([status, { keys }]) => [status, keys.size]);
   }
 
+  keysWith(status: Status): Iterable<number> {
+    return this.groups.get(status)?.keys ?? [];
+  }
+
   /** The keys with this status, as a caveat names them. */
   named(status: Status): readonly string[] {
     const group = this.groups.get(status);

@@ -179,9 +179,12 @@ export class DownstreamEquality extends CheckBase {
           ? this.lackOf(scope, key)
           : null,
       );
-      const [wrong, overtaken] = [tally.count('wrong'), tally.count('overtaken')];
-      const lacking = tally.count('on-its-way') + overtaken + wrong;
-      return this.isTwoWay ? { changefeed, lacking, wrong: 0 } : { changefeed, lacking, wrong, overtaken };
+      const [wrong, keys] = [tally.count('wrong'), tally.count('overtaken')];
+      const lacking = tally.count('on-its-way') + keys + wrong;
+      if (this.isTwoWay) return { changefeed, lacking, wrong: 0 };
+      let oldest = Infinity;
+      for (const key of tally.keysWith('overtaken')) oldest = Math.min(oldest, this.missedTs.get(key));
+      return { changefeed, lacking, wrong, ...(keys > 0 && { overtaken: { keys, oldestTs: oldest as Ts } }) };
     });
   }
 

@@ -5,6 +5,7 @@ import { hullOf, rangeContains } from '../../model/region.ts';
 import type { KeyRange } from '../../model/region.ts';
 import { parseSinkUri, takesRawKeys } from '../../model/sink-uri.ts';
 import type { EventOf, TraceRecord } from '../../model/trace.ts';
+import { minTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Cause, Caveat } from '../../model/verdict.ts';
 import { keysNamed, someKeys } from '../../model/verdict.ts';
@@ -67,8 +68,8 @@ class Debt {
   there = new Map<string, readonly Ts[]>();
   /** By key, the newest version that an incremental scan sent: older ones are owed no more. */
   scanned = new Map<string, Ts>();
-  /** Keys with a version that the checkpoint has passed for that reason, until a newer one arrives. */
-  overtaken = new Set<string>();
+  /** By key, the oldest version that the checkpoint has passed for that reason, until a newer one arrives. */
+  overtaken = new Map<string, Ts>();
   range: KeyRange | null = null;
   startTs: Ts | null = null;
   /** An operator has set the start: older subscriptions do not lower it. */
@@ -93,7 +94,7 @@ class Debt {
     copy.owed = this.owed.slice();
     copy.there = new Map(this.there);
     copy.scanned = new Map(this.scanned);
-    copy.overtaken = new Set(this.overtaken);
+    copy.overtaken = new Map(this.overtaken);
     copy.range = this.range;
     copy.overwritten = this.overwritten;
     copy.startTs = this.startTs;
@@ -134,11 +135,16 @@ class TargetCompleteness extends CheckBase {
   arrivals(): readonly Arrival[] {
     return this.targets()
       .filter(({ changefeed }) => this.debts.get(changefeed)?.range !== null)
-      .map(({ changefeed, missing, stale, extra }) => ({
-        changefeed,
-        lacking: missing + stale + extra,
-        overtaken: this.debts.get(changefeed)?.overtaken.size ?? 0,
-      }));
+      .map(({ changefeed, missing, stale, extra }) => {
+        const overtaken = [...(this.debts.get(changefeed)?.overtaken.values() ?? [])];
+        return {
+          changefeed,
+          lacking: missing + stale + extra,
+          ...(overtaken.length > 0 && {
+            overtaken: { keys: overtaken.length, oldestTs: overtaken.reduce(minTs) },
+          }),
+        };
+      });
   }
 
   rowsByTable(): Readonly<Record<number, number>> {
@@ -347,7 +353,7 @@ class TargetCompleteness extends CheckBase {
         range !== null && startTs !== null && ts > startTs && this.holds(changefeed, range, key, ts);
       if (!mine) continue;
       if (ts < (debt.scanned.get(key) ?? 0)) {
-        if (debt.shown.get(this.keys.idOf(key)) < ts) debt.overtaken.add(key);
+        if (debt.shown.get(this.keys.idOf(key)) < ts && !debt.overtaken.has(key)) debt.overtaken.set(key, ts);
         continue;
       }
       this.evaluations++;

@@ -39,15 +39,25 @@ export function deliveryOf(run: Run, { arrivals, caveats }: Compared, at = new P
     const arrival = arrivals.find(({ changefeed }) => changefeed === id);
     const lag = changefeedLagUs(run, id);
     const starting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
-    const cause = lag === null ? null : changefeedCause(id, lag, at);
+    const { wrongTables = [], overtaken } = arrival ?? {};
+    // A scan can move the checkpoint while the target gets nothing, so the state is judged by the oldest change that it lacks.
+    const overtakenUs = overtaken === undefined ? 0 : lagUs(pdTimeUs(run.world), overtaken.oldestTs);
+    const waitUs = Math.max(lag ?? 0, overtakenUs);
+    const cause = lag === null ? null : changefeedCause(id, waitUs, at);
     const lacking = arrival?.lacking ?? null;
-    const { wrongTables = [], overtaken = 0 } = arrival ?? {};
     return {
-      ...{ id, kind: 'changefeed', ...conditionOf(run, id, lag, cause), cause, lagMs: inMs(lag), starting },
+      ...{
+        id,
+        kind: 'changefeed',
+        ...conditionOf(run, id, waitUs, cause),
+        cause,
+        lagMs: inMs(lag),
+        starting,
+      },
       // It does not owe what came after its target ts.
       lacking: lacking !== null && endOf(run, id) === 'finished' ? (arrival?.wrong ?? 0) : lacking,
       wrong: run.conductor.lost ? 0 : (arrival?.wrong ?? 0),
-      ...(lag === null || overtaken === 0 ? {} : { overtaken }),
+      ...(lag === null || overtaken === undefined ? {} : { overtaken: overtaken.keys }),
       ...(wrongTables.length === 0 ? {} : { wrongTables }),
       ...{ lost: lostBy(id, targetOf(run, id), caveats), target: targetOf(run, id) },
     };
@@ -101,14 +111,14 @@ function endOf({ conductor, watch }: Run, id: ChangefeedId): 'finished' | 'remov
 function conditionOf(
   run: Run,
   id: ChangefeedId,
-  lag: number | null,
+  waitUs: number,
   cause: Cause | null,
 ): Pick<Delivery, 'state' | keyof typeof UNTROUBLED> {
   const end = endOf(run, id);
   if (end !== null) return { state: end, ...UNTROUBLED };
   const { changefeeds, conditions } = run.watch.positions;
   const position = changefeeds.get(id);
-  const isLate = isOverdue(run, lag ?? 0, position === undefined ? 0 : usualStepUs(position));
+  const isLate = isOverdue(run, waitUs, position === undefined ? 0 : usualStepUs(position));
   const condition = conditions.get(id);
   if (condition !== undefined && condition.state !== 'normal' && condition.state !== 'removed') {
     const { state, reason, error, since, restarts } = condition;

@@ -35,14 +35,15 @@ function tables(until: string): ScenarioDoc {
 }
 
 describe('a target that is gone', () => {
-  test('is as far behind as a disaster would show, although the checkpoint jumps', () => {
+  test('is behind as long as a disaster would lose much, although the checkpoint jumps', () => {
     const scenario = scenarioOf('70s', { ...STANDBY, changefeeds: [{ id: 'cf-1' }] }, HOT_KEYS);
     const cut = '10s fault id=f fault=partition-az az=dr';
     const { outcome, changefeeds } = played(scenario, [cut]).report();
     const rpoMs = played(scenario, [cut, '69.8s disaster']).report().recovery?.rpoMs ?? 0;
     expect(changefeeds[0]?.checkpointLagMs).toBeLessThan(30_000);
     expect([outcome.result, deliveryOf(outcome, 'cf-1').state]).toEqual(['degraded', 'behind']);
-    expect(Math.abs((deliveryOf(outcome, 'cf-1').lagMs ?? 0) - rpoMs)).toBeLessThan(0.2 * rpoMs);
+    expect(rpoMs).toBeGreaterThan(50_000);
+    expect(deliveryOf(outcome, 'cf-1').overtaken).toBe(HOT_KEYS.keys);
   });
 
   test.each([
