@@ -105,7 +105,9 @@ test.each([SHORT, ['list'], ['help'], ['url', 'first-light'], ['trace', 'first-l
 );
 
 test('a closed pipe leaves the verdict as it is, and ends a trace early', async () => {
-  expect(await run(VIOLATING, 'EPIPE')).toMatchObject({ code: 1, err: '' });
+  const failed = await run(VIOLATING, 'EPIPE');
+  expect(failed.code).toBe(1);
+  expect(failed.err).toMatch(/^why it broke: \S+\n$/);
   expect(await run(SHORT, 'EPIPE')).toMatchObject({ code: 0, err: '' });
   // The whole hour would take minutes.
   expect(await run(['trace', 'first-light', '--until', '1h'], 'EPIPE')).toMatchObject({ code: 0, err: '' });

@@ -93,7 +93,7 @@ describe('a visitor who leaves the script', () => {
     const at = visit(SCENARIO, [10, 'splitRegion region=4'], [10.5, 'kill process=capture-b']);
     expect(at(10.4).plain).toBe('You split Region 4 in two.');
     expect(at(15).plain).toMatch(
-      /^You split Region 4 in two and killed capture B\. .*the downstream cluster fell \d\.\d s behind\.$/,
+      /^You split Region 4 in two and killed capture B\. .*the downstream cluster fell \d\.\d s behind\. The cause: capture B was down\.$/,
     );
   });
 
