@@ -69,12 +69,12 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Bindi
         <div
           role="radiogroup"
           aria-label={say.author.bind}
-          className="flex min-w-0 flex-1 basis-[220px] flex-col gap-1"
+          className="flex min-w-0 flex-1 basis-[220px] flex-col"
         >
           {[moment, ...events].map((offer, place) => (
             <label
               key={place === 0 ? '' : JSON.stringify(offer.on)}
-              className="flex items-baseline gap-2 text-xs"
+              className="flex min-h-6 items-baseline gap-2 text-xs"
             >
               <input
                 type="radio"
