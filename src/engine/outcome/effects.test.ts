@@ -73,6 +73,14 @@ describe('two variants', () => {
     expect(between(cut, calm)).toMatchObject([{ figure: 'withoutService', b: 0 }]);
   });
 
+  test('writes that are all slow are told, although a gap comes in only some pairs', () => {
+    const quick = storyOf('ddl-every-kind', { untilUs: 6_000_000 });
+    const slow = { ...quick, config: { ...quick.config, disk: { ...quick.config.disk, fsyncUs: 20_200 } } };
+    expect(between(quick, slow)).toMatchObject([
+      { figure: 'latency', a: expect.closeTo(9, -0.5), b: expect.closeTo(77, -1) },
+    ]);
+  });
+
   test('the same scenario, and another seed, make no difference @full', () => {
     expect([between(calm, calm), between(calm, { ...calm, seed: 99 })]).toEqual([[], []]);
   });

@@ -37,11 +37,20 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
     ...readers.lacks,
     ...restartDifferences(a, b),
     ...lagDifferences(a, b),
-    ...latencyDifferences(a, b, differsInSlowWrites ? 'meanWriteMs' : 'quickWriteMs'),
+    ...latencyDifferences(
+      a,
+      b,
+      differsInSlowWrites || [a, b].some(isAlwaysSlow) ? 'meanWriteMs' : 'quickWriteMs',
+    ),
   ];
   // Heartbeats go on while writes wait, so an outage would read as dearer writes. What readers send, or no longer get, is told of them.
   const isOfReaders = readers.lacks.length > 0 || readers.costs.some(({ figure }) => figure === 'readBytes');
   return [...found, ...(differsInService || isOfReaders ? [] : trafficDifferences(a, b)), ...readers.costs];
+}
+
+/** Hardly a write is quick, and gaps explain little of that. A short gap must not hide it. */
+function isAlwaysSlow({ quickWriteMs, waitingMs, withoutServiceMs }: Figures): boolean {
+  return quickWriteMs === null && withoutServiceMs < SERVICE_SHARE * waitingMs;
 }
 
 function differing(
