@@ -29,7 +29,8 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
     ...differing('failedWrites', a.failedWrites, b.failedWrites, 0, SERVICE_SHARE),
   ];
   const differsInSlowWrites =
-    service.length === 0 && differ(a.waitingMs, b.waitingMs, waitsMs, SERVICE_SHARE);
+    (service.length === 0 || [a, b].some(isAlwaysSlow)) &&
+    differ(a.waitingMs, b.waitingMs, waitsMs, SERVICE_SHARE);
   const differsInService = service.length > 0 || differsInSlowWrites;
   const readers = readerDifferences(a.readers, b.readers);
   const found = [
@@ -37,18 +38,14 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
     ...readers.lacks,
     ...restartDifferences(a, b),
     ...lagDifferences(a, b),
-    ...latencyDifferences(
-      a,
-      b,
-      differsInSlowWrites || [a, b].some(isAlwaysSlow) ? 'meanWriteMs' : 'quickWriteMs',
-    ),
+    ...latencyDifferences(a, b, differsInSlowWrites ? 'meanWriteMs' : 'quickWriteMs'),
   ];
   // Heartbeats go on while writes wait, so an outage would read as dearer writes. What readers send, or no longer get, is told of them.
   const isOfReaders = readers.lacks.length > 0 || readers.costs.some(({ figure }) => figure === 'readBytes');
   return [...found, ...(differsInService || isOfReaders ? [] : trafficDifferences(a, b)), ...readers.costs];
 }
 
-/** Hardly a write is quick, and gaps explain little of that. A short gap must not hide it. */
+/** Such a run has no quick writes to compare, so a short gap would hide that it is slow. */
 function isAlwaysSlow({ quickWriteMs, waitingMs, withoutServiceMs }: Figures): boolean {
   return quickWriteMs === null && withoutServiceMs < SERVICE_SHARE * waitingMs;
 }
