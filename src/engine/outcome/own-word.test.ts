@@ -35,7 +35,7 @@ function tables(until: string): ScenarioDoc {
 }
 
 describe('a target that is gone', () => {
-  test('is behind as long as a disaster would lose much, although the checkpoint jumps', () => {
+  test('counts as behind even though a scan moves the checkpoint', () => {
     const scenario = scenarioOf('70s', { ...STANDBY, changefeeds: [{ id: 'cf-1' }] }, HOT_KEYS);
     const cut = '10s fault id=f fault=partition-az az=dr';
     const { outcome, changefeeds } = played(scenario, [cut]).report();

@@ -38,9 +38,9 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
     return { told: all, race: fork.history && tellHistory(fork, fork.history, all.names) };
   }, [fork, both]);
   const { cards, needs, keys } = told;
-  const [grown, move] = useSteps(cards.length);
+  const [stepped, move] = useSteps(cards.length);
   // A narrow screen has no buttons that would bring a step back.
-  const shown = isWide ? grown : cards.length;
+  const shown = isWide ? stepped : cards.length;
   const without = both.rule === null ? words().asItRan : words().without;
   const pair = misorderedIn(fork);
   const lanes = [...new Set(cards.map(({ lane }) => lane))];
