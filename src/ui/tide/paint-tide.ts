@@ -163,6 +163,9 @@ function paintWorstLag(
   yOf: (us: number) => number,
   checkpointY: number,
 ): void {
+  const { frame, changefeed } = context;
+  // The label of a present cause stands in the same place, and the chart shows the peak too.
+  if (frame.outcome.delivery.some(({ id, cause }) => id === changefeed && cause !== null)) return;
   const worstUs = worstLagOf(context);
   if (worstUs === null || yOf(worstUs) < checkpointY + 12) return;
   level(context, box.x, box.x + box.w, yOf(worstUs), { colour: context.colours.accent, width: 1.6 });
