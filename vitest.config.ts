@@ -1,5 +1,5 @@
 import { defineConfig } from 'vitest/config';
-import { BUNDLE, bundledTests } from './scripts/bundled-tests.mjs';
+import { BUNDLE, bundledTests } from './scripts/test/bundle.mjs';
 
 /** The unit tests of `npm test`: each layer by itself, the engine's API, and eleven stories' fingerprints. `npm run test:long` has all others. */
 const QUICK = [
@@ -13,7 +13,8 @@ const QUICK = [
   'src/engine/sweep/nemesis/{ending,fairness}.test.ts',
   'src/cli/{brought,exhibit,help,import-pd,inspect,pictures,report,secrets,typed}.test.ts',
   'tests/{package,page}/*.test.ts',
-  'scripts/{limits-and-marks,planted,references,site,test-changes,tools}.test.mjs',
+  'scripts/{limits-and-marks,planted,references,site,tools}.test.mjs',
+  'scripts/test/*.test.mjs',
   'scripts/reference/*.test.ts',
 ];
 
@@ -41,7 +42,7 @@ const common = {
   // Whole-cluster runs share two cores with their neighbours.
   testTimeout: 60_000,
   hookTimeout: 60_000,
-  setupFiles: ['scripts/seed-properties.mjs'],
+  setupFiles: ['scripts/test/setup.mjs'],
 };
 
 /** Hundreds of runs follow each other, and no core is free to help collecting; see also src/cli/memory.ts. */

@@ -3,12 +3,14 @@ import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { build, normalizePath } from 'vite';
-import { root } from './sources.mjs';
+import { root } from '../sources.mjs';
 
 /** Vitest must leave these files to Node. */
 export const BUNDLE = /\.reports\/bundle-/;
 
 const TEST = /\.test\.tsx?$/;
+/** The setup file imports this module, which must see the same kernel as the tests. */
+const EVENT_COUNTER = normalizePath(path.join(root, 'tests/event-counter.ts'));
 
 /**
  * A plugin for Vitest: the test files of a run are bundled together, and each is replaced by an import of its bundle. Vitest itself
@@ -28,18 +30,18 @@ export function bundledTests() {
       runner = vitest;
     },
     async load(id) {
-      const files = runner.state.getPaths().filter((file) => TEST.test(file));
+      const files = [EVENT_COUNTER, ...runner.state.getPaths().filter((file) => TEST.test(file))];
       // A watcher needs to know what each test imports.
       if (runner.config.watch || !files.includes(id)) return null;
       bundled ??= bundle(files);
-      return `import ${JSON.stringify(normalizePath(path.join(await bundled, `${nameOf(id)}.mjs`)))};`;
+      return `export * from ${JSON.stringify(normalizePath(path.join(await bundled, `${nameOf(id)}.mjs`)))};`;
     },
   };
 }
 
 /** @param {string} file */
 function nameOf(file) {
-  return normalizePath(path.relative(root, file)).replace(TEST, '');
+  return normalizePath(path.relative(root, file)).replace(/\.tsx?$/, '');
 }
 
 /** Tests find their data files from their own place. @type {import('vite').Plugin} */
