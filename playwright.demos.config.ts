@@ -1,5 +1,5 @@
 import process from 'node:process';
-import base from './playwright.config.ts';
+import base, { ORDINARY_BROWSER } from './playwright.config.ts';
 
 /** Every story of the library, played by its captions, or the pictures of the docs. Run by `npm run demos`; `npm test` plays three stories. */
 export default {
@@ -10,11 +10,11 @@ export default {
   // The longest story has minutes of simulated time in it; a film waits for its readers.
   timeout: 300_000,
   retries: 0,
-  fullyParallel: true,
   // A film, or a window that somebody watches, gets the machine to itself.
   workers: (process.env['DEMO_VIDEO'] ?? process.env['DEMO_HEADED']) === undefined ? 2 : 1,
   use: {
     ...base.use,
+    launchOptions: ORDINARY_BROWSER,
     trace: 'off',
     headless: process.env['DEMO_HEADED'] === undefined,
   },

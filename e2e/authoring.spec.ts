@@ -119,7 +119,7 @@ freshTest('no way of leaving the form loses typed words', async ({ page }) => {
   await expect(page.locator('[data-caption]')).toHaveText('In the link.');
 });
 
-freshTest('a caption whose event does not come stays in the link, and can be rebound', async ({ page }) => {
+test('a caption whose event does not come stays in the link, and can be rebound', async ({ page }) => {
   const link = await encodeLink(
     {
       ...must(libraryDoc('a-store-dies'), 'a story'),

@@ -97,19 +97,22 @@ for (const browser of BROWSERS)
       !browser.installed && process.env['NEEDS_PROGRAMS'] === undefined,
       `${browser.name} is not installed (Debian: ${browser.packages})`,
     );
-    const inTab = base.extend<{ tab: Tab }>({
-      tab: async ({ baseURL }, provide, testInfo) => {
+    const inTab = base.extend<{ blankTab: Tab; tab: Tab }>({
+      blankTab: async ({ browserName: _ }, provide, testInfo) => {
         const tab = await browser.open(testInfo.outputPath('home'));
         try {
-          await visit(tab, baseURL ?? '');
           await provide(tab);
         } finally {
           await tab.close();
         }
       },
+      tab: async ({ blankTab, baseURL }, provide) => {
+        await visit(blankTab, baseURL ?? '');
+        await provide(blankTab);
+      },
     });
 
-    inTab('a lesson that was saved as one file plays from disk', async ({ tab, page }, info) => {
+    inTab('a lesson that was saved as one file plays from disk', async ({ blankTab: tab, page }, info) => {
       inTab.slow();
       await open(page, '#/design/undo/3');
       await page.getByRole('button', { name: 'Menu' }).click();
@@ -118,6 +121,7 @@ for (const browser of BROWSERS)
       await page.getByRole('button', { name: 'Save as one HTML file' }).click();
       const file = info.outputPath('lesson.html');
       await (await saving).saveAs(file);
+      await page.close();
       await visit(tab, pathToFileURL(file).href);
       await expect
         .poll(() => tab.evaluate(() => document.querySelector('[data-stop="1"]') !== null))

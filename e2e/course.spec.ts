@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { openDemo } from '../src/playwright/index.ts';
 import { axeOn } from './axe.ts';
-import { expect, freshTest, linkOf, momentOf, open, test } from './helpers.ts';
+import { demoOn } from './demo.ts';
+import { expect, linkOf, momentOf, open, test } from './helpers.ts';
 import { expectStop, goButton, question } from './lessons.ts';
 
 const press = (page: Page, name: string) =>
@@ -32,8 +32,8 @@ test('a question stands between two stops, has a link, and replies to each guess
   }
 });
 
-freshTest('a demo passes through a question', async ({ page }) => {
-  const demo = await openDemo('#/design/basics/3', { page, url: './', pace: 0 });
+test('a demo passes through a question', async ({ page }) => {
+  const demo = await demoOn(page, '#/design/basics/3');
   expect(await demo.next()).toContain('each follower has a timer');
   await demo.open('#/course/3?part=predict');
   await expect(question(page)).toBeVisible();
@@ -71,28 +71,25 @@ test('a write waits for two stalled disks, and is told in slow motion too', asyn
   await expect(page.locator('.write-request').last()).toContainText('put a=5 OK');
 });
 
-freshTest(
-  'Basics draws an election in its first scene, and nothing before it is taught',
-  async ({ page }) => {
-    const picture = page.locator('.lesson-picture');
-    for (const [step, stop, pointed, absent] of [
-      [2, 3, [/finds a=3 and not a=4/], /term/],
-      [3, 1, ['I am alive'], /term|timer|Region/],
-      [3, 2, ['0.68 s', '0.37 s'], /term/],
-      [3, 4, [/2 of 3 votes/], /Region/],
-      [3, 5, [/follower term 7.*a=2 caught up/], /missing/],
-      [4, 2, ['No: my log is newer', 'No: my log is newer'], /Yes/],
-      [4, 3, [/finds a=first and not a=second/], /a=second\s+on disk/],
-      [5, 3, [/store 1/], /\d\/s|PD/],
-    ] as const) {
-      await page.goto(`./#/design/basics/${step}?stop=${stop}`);
-      await expect(picture.locator('[data-pointed]')).toHaveText([...pointed]);
-      await expect(picture).not.toContainText(absent);
-    }
-  },
-);
+test('Basics draws an election in its first scene, and nothing before it is taught', async ({ page }) => {
+  const picture = page.locator('.lesson-picture');
+  for (const [step, stop, pointed, absent] of [
+    [2, 3, [/finds a=3 and not a=4/], /term/],
+    [3, 1, ['I am alive'], /term|timer|Region/],
+    [3, 2, ['0.68 s', '0.37 s'], /term/],
+    [3, 4, [/2 of 3 votes/], /Region/],
+    [3, 5, [/follower term 7.*a=2 caught up/], /missing/],
+    [4, 2, ['No: my log is newer', 'No: my log is newer'], /Yes/],
+    [4, 3, [/finds a=first and not a=second/], /a=second\s+on disk/],
+    [5, 3, [/store 1/], /\d\/s|PD/],
+  ] as const) {
+    await page.goto(`./#/design/basics/${step}?stop=${stop}`);
+    await expect(picture.locator('[data-pointed]')).toHaveText([...pointed]);
+    await expect(picture).not.toContainText(absent);
+  }
+});
 
-freshTest('Explain, a path’s ending and the list all lead to the next lesson', async ({ page }) => {
+test('Explain, a path’s ending and the list all lead to the next lesson', async ({ page }) => {
   await open(page, '#/explain?stop=99');
   await expect(page.locator('[data-stop]')).toBeVisible();
   await page.evaluate(() =>

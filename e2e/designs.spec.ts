@@ -1,28 +1,20 @@
 import { openDemo } from '../src/playwright/index.ts';
-import { partOf } from '../tests/matrix.ts';
 import { expect, freshTest, open, openAt, test } from './helpers.ts';
 
-for (const [design, chart, result] of partOf([
-  ['rawkv-cdc', 'latency', /meets the goal of under 10\s%/],
-  ['ticdc', 'lag', /The lag reached .* with no fault/],
-  ['undo', 'rpo', /Undo lost the last .* with a redo log/],
-  ['partial-checkpoints', 'view-age', /with a global checkpoint, and .* with partial checkpoints/],
-  ['follower-replication', 'cross-zone-traffic', /With agents, .* from the leader alone/],
-] as const))
-  test(`two clicks open ${design}, which ends beside its baseline`, async ({ page }) => {
-    await open(page, '#/a-store-dies?t=1s');
-    await page.getByRole('button', { name: 'Lessons and stories', exact: true }).click();
-    await page.locator(`li[data-design=${design}] .design-opener`).click();
-    await expect(page.locator(`[data-chart=${chart}]`)).toBeVisible();
-    await expect(page).not.toHaveURL(/a-store-dies/);
-    await page.evaluate(async () => {
-      await window.raftide.idle();
-      await window.raftide.seek('60s');
-      await window.raftide.idle();
-    });
-    await expect(page.locator('.story-ending')).toContainText(result);
-    await expect(page.locator(`table[data-design=${design}] tbody tr`)).toHaveCount(3);
+// `tests/narration/designs.test.ts` checks each design's result.
+test('two clicks open a design, which ends beside its baseline', async ({ page }) => {
+  await open(page, '#/a-store-dies?t=1s');
+  await page.getByRole('button', { name: 'Lessons and stories', exact: true }).click();
+  await page.locator('li[data-design=rawkv-cdc] .design-opener').click();
+  await expect(page).not.toHaveURL(/a-store-dies/);
+  await page.evaluate(async () => {
+    await window.raftide.idle();
+    await window.raftide.seek('60s');
+    await window.raftide.idle();
   });
+  await expect(page.locator('.story-ending')).toContainText(/meets the goal of under 10\s%/);
+  await expect(page.locator('table[data-design=rawkv-cdc] tbody tr')).toHaveCount(3);
+});
 
 freshTest(
   'the driver presses the verbs of a design, and the usual ones under More @full',

@@ -1,8 +1,13 @@
 import type { Page } from '@playwright/test';
+import { ORDINARY_BROWSER } from '../playwright.config.ts';
 import { readGolden, runDigestOf } from '../tests/goldens.ts';
 import { partOf } from '../tests/matrix.ts';
+import { showPixels } from './cheap-page.ts';
 import { expect, momentOf, open, openAt, pause, seek, test } from './helpers.ts';
 import { BROWSER_STORIES } from './stories.ts';
+
+// A run must be the same with all of V8's compilers.
+test.use({ launchOptions: ORDINARY_BROWSER });
 
 for (const golden of partOf(['txn-bank', 'first-light', 'rawkv-case-3-2-merge']).map(readGolden)) {
   test(`${golden.scenario} is in Chromium what it is in Node, after any seeks too @full`, async ({
@@ -37,6 +42,7 @@ test('played in whatever frames the machine allows, a story is the same', async 
   const golden = readGolden('first-light');
   await open(page);
   await load(page, golden.scenario);
+  await showPixels(page);
   await page.evaluate(() => window.raftide.play(1_000));
   await expect
     .poll(() => page.evaluate(async () => (await window.raftide.frame())?.at ?? 0))

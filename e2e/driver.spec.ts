@@ -1,6 +1,8 @@
 import { execFileSync } from 'node:child_process';
 import { openDemo } from '../src/playwright/index.ts';
-import { expect, inspector, freshTest as test, lacksFfmpeg } from './helpers.ts';
+import { expect, inspector, freshTest as test } from './helpers.ts';
+import { showPixels } from './cheap-page.ts';
+import { lacksFfmpeg } from './ffmpeg.ts';
 import { TOOLS } from '../src/scenario/link/viewpoint.ts';
 
 /** The driver on a page that it is given. `scripts/pack.test.mjs` has it start its own browser and server, and record. */
@@ -152,6 +154,7 @@ test('two simulated seconds at rate 1 are two seconds of video, however slow the
   const session = await page.context().newCDPSession(page);
   await session.send('Emulation.setCPUThrottlingRate', { rate: 3 });
   const file = info.outputPath('two.mp4');
+  await showPixels(page);
   await demo.record(file);
   await demo.play('2s');
   await demo.hold('1s');

@@ -33,7 +33,7 @@ test('the first screen names TiKV, and offers its lesson and the designs among f
   await expect(page.locator('[data-path]')).toHaveAttribute('data-path', 'undo');
 });
 
-freshTest('leaving the lesson early returns to the visitor’s run, with their clicks', async ({ page }) => {
+test('leaving the lesson early returns to the visitor’s run, with their clicks', async ({ page }) => {
   await openAt(page, 'a-store-dies', '2.5s');
   const script = await commandsOf(page);
   await page.locator('[data-verb=kill]').click();

@@ -37,12 +37,13 @@ async function search(page: Page, words: string): Promise<void> {
   await page.locator('[cmdk-input]').fill(words);
 }
 
-for (const [locale, width, height] of [
-  ['en-US', 1366, 768],
-  ['zh-CN', 390, 844],
+// Another locale needs a browser context of its own.
+for (const [inLocale, locale, width, height] of [
+  [test, 'en-US', 1366, 768],
+  [freshTest, 'zh-CN', 390, 844],
 ] as const)
-  freshTest.describe(`in ${locale} at ${width} px${width < 400 ? ' @full' : ''}`, () => {
-    freshTest.use({ locale, viewport: { width, height } });
+  inLocale.describe(`in ${locale} at ${width} px${width < 400 ? ' @full' : ''}`, () => {
+    inLocale.use({ locale, viewport: { width, height } });
     const isEnglish = locale === 'en-US';
     const visit = async (page: Page, id = 'a-store-dies') => {
       await page.goto(`./#/${id}?t=2s&look=story`);
@@ -50,7 +51,7 @@ for (const [locale, width, height] of [
       await pause(page);
     };
 
-    freshTest('a Region is split at a chosen key', async ({ page }) => {
+    inLocale('a Region is split at a chosen key', async ({ page }) => {
       await visit(page);
       await page.locator('[data-more]').click();
       await item(page, /at a key|指定 key/).click();
@@ -63,7 +64,7 @@ for (const [locale, width, height] of [
       expect(await commands(page)).toBe('splitRegion region=4 key=orange');
     });
 
-    freshTest('a link is slowed by 200 ms, and its chip changes and heals that', async ({ page }) => {
+    inLocale('a link is slowed by 200 ms, and its chip changes and heals that', async ({ page }) => {
       await visit(page);
       await search(page, isEnglish ? 'slow link' : '链路 延迟');
       await page.getByRole('option', { name: /…/ }).first().click();
@@ -84,7 +85,7 @@ for (const [locale, width, height] of [
       await expect(chip).toBeHidden();
     });
 
-    freshTest('a clock is skewed under HLC', async ({ page }) => {
+    inLocale('a clock is skewed under HLC', async ({ page }) => {
       await visit(page, 'hlc-split');
       await search(page, isEnglish ? 'skew' : '时钟');
       await page.getByRole('option', { name: /^(Skew a clock|时钟偏移)/ }).click();
@@ -92,7 +93,7 @@ for (const [locale, width, height] of [
       expect(await commands(page)).toContain('clock-skew process=pd-1 offsetUs=-2000000');
     });
 
-    freshTest('the page says why PD ignores a slow disk, until it reacts', async ({ page }) => {
+    inLocale('the page says why PD ignores a slow disk, until it reacts', async ({ page }) => {
       await visit(page);
       await moreBeside(page, spot(page, 'store:1'), /disk of store 1 by|指定延迟/);
       await apply(page, '50');
@@ -109,7 +110,7 @@ for (const [locale, width, height] of [
       expect(upstream(await frameOf(page)).map(({ leader }) => leader)).not.toContain(1);
     });
 
-    freshTest('the client makes a Region hot', async ({ page }) => {
+    inLocale('the client makes a Region hot', async ({ page }) => {
       await visit(page);
       await moreBeside(page, spot(page, 'process:client-1'), /hot|热点/);
       await form(page).getByLabel('Region').selectOption('3');

@@ -1,5 +1,4 @@
-import { spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { buffer } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
 import type { Locator, Page, Worker } from '@playwright/test';
@@ -242,12 +241,7 @@ export function scrollOf(page: Page): Promise<number> {
 export async function save(page: Page, button: string): Promise<Buffer> {
   const saving = page.waitForEvent('download', { timeout: 90_000 });
   await page.getByRole('button', { name: button }).click();
-  return readFileSync(await (await saving).path());
-}
-
-/** Whether a test of a video may be skipped. */
-export function lacksFfmpeg(): boolean {
-  return process.env['NEEDS_PROGRAMS'] !== '1' && spawnSync('ffmpeg', ['-version']).status !== 0;
+  return buffer(await (await saving).createReadStream());
 }
 
 /** Waits until only the page's worker and up to two spares are left, and no spare is called for half a second. */

@@ -4,7 +4,7 @@ import type { HuntReport } from '../src/cli/hunt/report.ts';
 import { SOMETIMES_IDS } from '../src/model/sometimes.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
-import { expect, expectWorkersAtRest, freshTest as test, open, openMenu, openTool, seek } from './helpers.ts';
+import { expect, expectWorkersAtRest, freshTest, open, openMenu, openTool, seek, test } from './helpers.ts';
 
 const RULE = 'R-VOTE-LOG-CHECK';
 const LONG = { timeout: 150_000 };
@@ -35,61 +35,62 @@ function reportOf(...flags: string[]): HuntReport {
   return JSON.parse(spawnSync(process.execPath, args, { encoding: 'utf8' }).stdout) as HuntReport;
 }
 
-test('a hunt finds the same failure with one worker and with three, and its runs can be watched @full', async ({
-  page,
-  context,
-}) => {
-  test.setTimeout(400_000);
-  await withWorkers(page, 1);
-  await open(page, '#/first-light');
-  await openTool(page, 'Rules');
-  await button(page, `More for ${RULE}`).click();
-  await page.getByRole('menuitem', { name: 'Find the failure' }).click();
-  const link = await linkOfFind(page);
-  await expect(page.locator('.hunt-dots [data-outcome=failed]')).toHaveCount(1);
-  await expect(page.locator('.hunt-steps [data-is=kept]').first()).toBeVisible();
-  await expect(page.locator('.hunt-picture :is(.receipt, .subject-frame > *)').first()).toBeVisible();
-  await expect(screen(page)).toContainText('With the rule on, the same steps do no harm.');
-  const future = button(page, /^From 0\.000 s, \d+ of 12 futures fail/);
-  await expect(future).toBeVisible(LONG);
-  await page.keyboard.press('Escape');
-  await expect(screen(page)).toHaveAttribute('data-phase', 'done');
-  expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
-  await expectWorkersAtRest(page);
+freshTest(
+  'a hunt finds the same failure with one worker and with three, and its runs can be watched @full',
+  async ({ page, context }) => {
+    test.setTimeout(400_000);
+    await withWorkers(page, 1);
+    await open(page, '#/first-light');
+    await openTool(page, 'Rules');
+    await button(page, `More for ${RULE}`).click();
+    await page.getByRole('menuitem', { name: 'Find the failure' }).click();
+    const link = await linkOfFind(page);
+    await expect(page.locator('.hunt-dots [data-outcome=failed]')).toHaveCount(1);
+    await expect(page.locator('.hunt-steps [data-is=kept]').first()).toBeVisible();
+    await expect(page.locator('.hunt-picture :is(.receipt, .subject-frame > *)').first()).toBeVisible();
+    await expect(screen(page)).toContainText('With the rule on, the same steps do no harm.');
+    const future = button(page, /^From 0\.000 s, \d+ of 12 futures fail/);
+    await expect(future).toBeVisible(LONG);
+    await page.keyboard.press('Escape');
+    await expect(screen(page)).toHaveAttribute('data-phase', 'done');
+    expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
+    await expectWorkersAtRest(page);
 
-  await future.click();
-  await button(page, 'Back to the hunt').click();
-  await button(page, 'Watch it fail').click();
-  await expect(page.locator('[data-view=breaking] [data-caption]')).toContainText('Without the rule', LONG);
-  await expect(page.locator('[data-view=breaking]')).toContainText(RULE);
+    await future.click();
+    await button(page, 'Back to the hunt').click();
+    await button(page, 'Watch it fail').click();
+    await expect(page.locator('[data-view=breaking] [data-caption]')).toContainText('Without the rule', LONG);
+    await expect(page.locator('[data-view=breaking]')).toContainText(RULE);
 
-  const other = await context.newPage();
-  await withWorkers(other, 3);
-  await other.goto(`./#/hunt/${RULE}`);
-  expect(await linkOfFind(other)).toBe(link);
-  await other.goto('about:blank');
-  await open(other, link);
-  await seek(other, '1h');
-  expect(await other.evaluate(async () => (await window.raftide.report()).ok)).toBe(false);
-});
+    const other = await context.newPage();
+    await withWorkers(other, 3);
+    await other.goto(`./#/hunt/${RULE}`);
+    expect(await linkOfFind(other)).toBe(link);
+    await other.goto('about:blank');
+    await open(other, link);
+    await seek(other, '1h');
+    expect(await other.evaluate(async () => (await window.raftide.report()).ok)).toBe(false);
+  },
+);
 
-test('a find that nobody would notice is followed by its harm, which can be watched @full', async ({
-  page,
-}) => {
-  test.setTimeout(300_000);
-  await page.goto('./#/hunt/R-FLUSH-LEADER');
-  await expect(screen(page)).toContainText('only an internal invariant broke', LONG);
-  const harm = page.getByRole('region', { name: 'Can it do harm?' });
-  await expect(harm).toContainText('Yes. In another run', LONG);
-  expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
-  await button(page, 'Watch the harm').click();
-  await expect(page.locator('[data-view=breaking] [data-caption]')).toContainText('Without the rule', LONG);
-  await expect(page.locator('[data-view=breaking]')).toContainText('R-FLUSH-LEADER');
-  await button(page, 'Back to the hunt').click();
-  await expect(harm).toContainText('Yes. In another run');
-});
+freshTest(
+  'a find that nobody would notice is followed by its harm, which can be watched @full',
+  async ({ page }) => {
+    test.setTimeout(300_000);
+    await page.goto('./#/hunt/R-FLUSH-LEADER');
+    await expect(screen(page)).toContainText('only an internal invariant broke', LONG);
+    const harm = page.getByRole('region', { name: 'Can it do harm?' });
+    await expect(harm).toContainText('Yes. In another run', LONG);
+    expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
+    await button(page, 'Watch the harm').click();
+    await expect(page.locator('[data-view=breaking] [data-caption]')).toContainText('Without the rule', LONG);
+    await expect(page.locator('[data-view=breaking]')).toContainText('R-FLUSH-LEADER');
+    await button(page, 'Back to the hunt').click();
+    await expect(harm).toContainText('Yes. In another run');
+  },
+);
 
-test('a hunt for the harm that is stopped does not say that it found none @full', async ({ page }) => {
+freshTest('a hunt for the harm that is stopped does not say that it found none @full', async ({ page }) => {
   test.setTimeout(240_000);
   await page.goto('./#/hunt/R-PREVOTE');
   const harm = page.getByRole('region', { name: 'Can it do harm?' });
@@ -117,67 +118,69 @@ test('a hunt in the open scenario can be stopped, says that it proves nothing, a
   await expectWorkersAtRest(page);
 });
 
-test('a hunt in random scenarios runs races, counts its marks across a stop, and keeps its place @full', async ({
-  page,
-}) => {
-  test.setTimeout(240_000);
-  await open(page, '#/first-light');
-  await (await openMenu(page)).getByRole('button', { name: 'Find the failure' }).click();
-  await page.getByLabel('Search in').selectOption('random scenarios');
-  await expect(page).toHaveURL(/#\/hunt\?r=[\w.-]+$/);
-  await expect(button(page, 'Run 1, based on drawn-race: clean')).toBeVisible(LONG);
-  const dots = page.locator('.hunt-dots button');
-  const marks = page.getByRole('region', { name: 'How far did the hunt get?' });
-  const stopAfter = async (runs: number) => {
-    await expect(dots.nth(runs)).toBeVisible(LONG);
-    await button(page, 'Stop').click();
-    await expect(screen(page)).toHaveAttribute('data-phase', 'done');
-    const count = await dots.count();
-    const judged = await page.locator('.hunt-dots [data-outcome=clean]').count();
-    const missed = await marks
-      .getByRole('region', { name: 'Not reached' })
-      .getByRole('listitem')
-      .allTextContents();
-    const reached = SOMETIMES_IDS.length - missed.length;
-    await expect(marks).toContainText(
-      `${judged} of ${count} runs judged to the end, ${reached} of ${SOMETIMES_IDS.length} coverage points reached`,
-    );
-    await expect(marks.locator('[data-reached]')).toHaveCount(reached);
-    return { count, missed };
-  };
-  const first = await stopAfter(2);
-  expect(first.missed).toContain('raft.leader-forced');
-  expect(first.missed.length).toBeLessThan(SOMETIMES_IDS.length);
-  await button(page, 'Hunt on').click();
-  const second = await stopAfter(first.count);
-  expect(first.missed).toEqual(expect.arrayContaining(second.missed));
-  expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
+freshTest(
+  'a hunt in random scenarios runs races, counts its marks across a stop, and keeps its place @full',
+  async ({ page }) => {
+    test.setTimeout(240_000);
+    await open(page, '#/first-light');
+    await (await openMenu(page)).getByRole('button', { name: 'Find the failure' }).click();
+    await page.getByLabel('Search in').selectOption('random scenarios');
+    await expect(page).toHaveURL(/#\/hunt\?r=[\w.-]+$/);
+    await expect(button(page, 'Run 1, based on drawn-race: clean')).toBeVisible(LONG);
+    const dots = page.locator('.hunt-dots button');
+    const marks = page.getByRole('region', { name: 'How far did the hunt get?' });
+    const stopAfter = async (runs: number) => {
+      await expect(dots.nth(runs)).toBeVisible(LONG);
+      await button(page, 'Stop').click();
+      await expect(screen(page)).toHaveAttribute('data-phase', 'done');
+      const count = await dots.count();
+      const judged = await page.locator('.hunt-dots [data-outcome=clean]').count();
+      const missed = await marks
+        .getByRole('region', { name: 'Not reached' })
+        .getByRole('listitem')
+        .allTextContents();
+      const reached = SOMETIMES_IDS.length - missed.length;
+      await expect(marks).toContainText(
+        `${judged} of ${count} runs judged to the end, ${reached} of ${SOMETIMES_IDS.length} coverage points reached`,
+      );
+      await expect(marks.locator('[data-reached]')).toHaveCount(reached);
+      return { count, missed };
+    };
+    const first = await stopAfter(2);
+    expect(first.missed).toContain('raft.leader-forced');
+    expect(first.missed.length).toBeLessThan(SOMETIMES_IDS.length);
+    await button(page, 'Hunt on').click();
+    const second = await stopAfter(first.count);
+    expect(first.missed).toEqual(expect.arrayContaining(second.missed));
+    expect((await axeOn(page).analyze()).violations.map(({ id }) => id)).toEqual([]);
 
-  await dots.first().click();
-  await expect(page.getByRole('heading', { name: 'A race drawn by a hunt' })).toBeVisible();
-  await expect(page).toHaveURL(/#\/run\//);
-  await page.goBack();
-  await expect(dots).toHaveCount(second.count);
-  await page.setViewportSize({ width: 390, height: 844 });
-  expect(await screen(page).evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
-});
+    await dots.first().click();
+    await expect(page.getByRole('heading', { name: 'A race drawn by a hunt' })).toBeVisible();
+    await expect(page).toHaveURL(/#\/run\//);
+    await page.goBack();
+    await expect(dots).toHaveCount(second.count);
+    await page.setViewportSize({ width: 390, height: 844 });
+    expect(await screen(page).evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0);
+  },
+);
 
-test('in random scenarios the page finds what the command finds with the same seed @full', async ({
-  page,
-}) => {
-  test.setTimeout(240_000);
-  const { found } = reportOf('--goal', 'lag write 5s', '--seed', '2');
-  await page.goto('./#/hunt');
-  await page.getByLabel('Look for').selectOption('write');
-  await page.getByLabel('Seed').fill('2');
-  // Node and the browser deflate the same document to different bytes.
-  const documentOf = async (link = '') => {
-    const decoded = await decodeLink(link);
-    if (!decoded.ok) throw new Error(decoded.error);
-    return decoded.value.doc;
-  };
-  expect(await documentOf(await linkOfFind(page))).toEqual(await documentOf(found?.link));
-});
+freshTest(
+  'in random scenarios the page finds what the command finds with the same seed @full',
+  async ({ page }) => {
+    test.setTimeout(240_000);
+    const { found } = reportOf('--goal', 'lag write 5s', '--seed', '2');
+    await page.goto('./#/hunt');
+    await page.getByLabel('Look for').selectOption('write');
+    await page.getByLabel('Seed').fill('2');
+    // Node and the browser deflate the same document to different bytes.
+    const documentOf = async (link = '') => {
+      const decoded = await decodeLink(link);
+      if (!decoded.ok) throw new Error(decoded.error);
+      return decoded.value.doc;
+    };
+    expect(await documentOf(await linkOfFind(page))).toEqual(await documentOf(found?.link));
+  },
+);
 
 test('a hunt without a find leads to the known failure of its rule, and back', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
@@ -193,21 +196,22 @@ test('a hunt without a find leads to the known failure of its rule, and back', a
   await expect(button(page, 'Watch its story fail')).toBeVisible();
 });
 
-test('Now break it shrinks the run shown, also after a reload, and with a rule that is off by default', async ({
-  page,
-}) => {
-  await withWorkers(page, 1);
-  await page.setViewportSize({ width: 1366, height: 650 });
-  await page.goto('./#/one-write?break=R-FENCE');
-  await button(page, 'Shrink this failure').click();
-  const expectFind = async () => {
-    await expect(button(page, 'Run 1, based on zombie-writer: fails')).toBeInViewport({ ratio: 0.9 });
-    await expect(screen(page)).toContainText('The scenario fails as it is.');
-    await expect(screen(page)).toContainText('With the rule on, the same steps do no harm.');
-  };
-  await expectFind();
-  await page.reload();
-  await expectFind();
-  await page.goBack();
-  await expect(button(page, 'Shrink this failure')).toBeVisible();
-});
+freshTest(
+  'Now break it shrinks the run shown, also after a reload, and with a rule that is off by default',
+  async ({ page }) => {
+    await withWorkers(page, 1);
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await page.goto('./#/one-write?break=R-FENCE');
+    await button(page, 'Shrink this failure').click();
+    const expectFind = async () => {
+      await expect(button(page, 'Run 1, based on zombie-writer: fails')).toBeInViewport({ ratio: 0.9 });
+      await expect(screen(page)).toContainText('The scenario fails as it is.');
+      await expect(screen(page)).toContainText('With the rule on, the same steps do no harm.');
+    };
+    await expectFind();
+    await page.reload();
+    await expectFind();
+    await page.goBack();
+    await expect(button(page, 'Shrink this failure')).toBeVisible();
+  },
+);

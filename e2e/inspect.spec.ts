@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test';
+import { must } from '../src/base/assert.ts';
 import { regionText, storeText } from '../src/dump/compose.ts';
 import { EXAMPLE } from '../src/dump/example.ts';
 import { changefeedText, QUESTIONS, slowTableLine } from '../src/dump/testing.ts';
@@ -28,18 +29,15 @@ async function paste(page: Page, text: string): Promise<void> {
   await page.getByRole('textbox').first().press('ControlOrMeta+v');
 }
 
-test('each of ten questions is answered from a pasted text, and answers lead to stories', async ({
-  page,
-}) => {
+// `src/dump/facts.test.ts` checks the answer to each question.
+test('a question is answered from a pasted text, and answers lead to stories', async ({ page }) => {
   await open(page, '');
   await chooseInMenu(page, 'Your cluster');
-  for (const [question, text, answer] of QUESTIONS)
-    await test.step(question, async () => {
-      await expect(page.getByRole('region', { name: 'I see …' })).toBeVisible();
-      await paste(page, text);
-      await expect(page.getByText(answer)).toBeVisible();
-      await press(page, /^Remove Paste/);
-    });
+  const [, text, answer] = must(QUESTIONS[0], 'a question');
+  await expect(page.getByRole('region', { name: 'I see …' })).toBeVisible();
+  await paste(page, text);
+  await expect(page.getByText(answer)).toBeVisible();
+  await press(page, /^Remove Paste/);
   await press(page, 'Try an example');
   await paste(page, slowTableLine(600, 2));
   await expect(page.getByRole('dialog').getByRole('listitem')).toHaveCount(1);

@@ -2,59 +2,6 @@ import { partOf } from '../tests/matrix.ts';
 import { expect, open, freshTest, painted, pause, seek } from './helpers.ts';
 import { badLabels, canvasTest as test, expectWholeLabels, fetched, watchCanvases } from './labels.ts';
 
-/** A story of every subject at a busy moment, and the dock with the two tools that paint. */
-const LINKS = [
-  'a-store-dies?t=4.6s',
-  'a-store-dies?t=4.755s&sel=region:6&tool=messages',
-  'first-light?t=6s&tool=heat',
-  'hlc-transfer?t=3.6s',
-  'mq-consumer?t=7.5s',
-  'txn-bank?t=4.5s',
-  'txn-follow?t=2.2062s',
-  'txn-locks-move?t=6.3s',
-  'dr-redo?t=8.5s',
-  'dr-undo?t=1.5s',
-  'fr-vs-leader?t=3s',
-  'ckpt-view-fails?t=8s',
-  'many-changefeeds?t=3s',
-  'ddl-every-kind?t=6s',
-  'store-lost?t=7s',
-  'old-term-entry?t=7s',
-  'incomplete-log?t=3.2s',
-  'stuck-quorum?t=6s',
-  'split-vote?t=3.6s',
-  'slow-capture?t=3.9s',
-  'one-lock-holds-all?t=6s',
-  'lost-lease?t=4.8s',
-  'forgotten-lease?t=5.6s',
-  'ckpt-slow-view?t=6s',
-  'fr-agent-crash?t=4s',
-  'capture-joins?t=9s',
-  'rawkv-case-1?t=2s',
-  'h9-cas-order?t=3s',
-  'new',
-];
-/** From a small phone to a desk, with a phone under its browser's bars and one on its side. */
-const SIZES = [
-  [1440, 900],
-  [820, 1180],
-  [390, 844],
-  [360, 740],
-  [390, 664],
-  [844, 390],
-] as const;
-
-for (const [index, link] of partOf([...LINKS.entries()], 6))
-  test(`no label collides or is cut in ${link}`, async ({ page }) => {
-    await page.emulateMedia({ colorScheme: index % 2 === 0 ? 'light' : 'dark' });
-    await open(page, `#/${link}`);
-    await fetched(page);
-    for (const [width, height] of SIZES) {
-      await page.setViewportSize({ width, height });
-      await expectWholeLabels(page, `${width} × ${height}`);
-    }
-  });
-
 /** A story of every picture. */
 const ALONE = [
   'three-streams?t=5.35s',

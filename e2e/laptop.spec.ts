@@ -23,15 +23,16 @@ async function expectFit(page: Page, hasTable: boolean): Promise<void> {
   }
 }
 
-for (const [story, ...moments] of partOf([
-  ['dr-undo', 3, 7, 10],
-  ['ycsb-a', 1.5, 30],
-  ['capture-joins', 3, 20],
-  ['ckpt-global-vs-partial', 3, 22],
-  ['fr-vs-leader', 1.5, 6],
+for (const [story, chart, ...moments] of partOf([
+  ['dr-undo', 'rpo', 3, 7, 10],
+  ['ycsb-a', 'latency', 1.5, 30],
+  ['capture-joins', 'lag', 3, 20],
+  ['ckpt-global-vs-partial', 'view-age', 3, 22],
+  ['fr-vs-leader', 'cross-zone-traffic', 1.5, 6],
 ] as const))
   test(`a laptop shows all of ${story}, with its table`, async ({ page }) => {
     await open(page, `#/${story}?t=0.1s`);
+    await expect(page.locator(`[data-chart=${chart}]`)).toBeVisible();
     for (const at of moments) {
       await seek(page, at);
       await expectFit(page, true);

@@ -1,10 +1,11 @@
 import type { Page } from '@playwright/test';
 import { must } from '../src/base/assert.ts';
-import { openDemo } from '../src/playwright/index.ts';
 import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 import { libraryDoc } from '../src/scenario/library/index.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
 import { axeOn } from './axe.ts';
+import { showPixels } from './cheap-page.ts';
+import { demoOn } from './demo.ts';
 import { copiedBy, expect, freshTest, linkOf, momentOf, open, test } from './helpers.ts';
 import { expectStop, goButton } from './lessons.ts';
 
@@ -14,6 +15,7 @@ const explore = (page: Page) => page.locator('[data-lesson-explore]').click();
 freshTest('a lesson waits, plays to its next stop, and takes a press in mid-motion', async ({ page }) => {
   await open(page, '#/design/rawkv-cdc/1');
   await expectStop(page, 1);
+  await showPixels(page);
   const pass = async (ms: number) => (await page.evaluate((span) => window.raftide.stepClock(span), ms)).at;
   await pass(0);
   expect(await pass(1_000)).toBe(450_000);
@@ -146,24 +148,23 @@ freshTest('letters can be switched off, which is remembered', async ({ page }) =
   await expect.poll(() => moment(page)).toMatchObject({ at: 0 });
 });
 
-freshTest(
-  'a script finds the last stop, although a caption waits for an event that never comes',
-  async ({ page }) => {
-    const link = await ownLesson(
-      [
-        { id: 'a', on: { at: 200_000 }, caption: 'Keys **[a, m]** are here.', points: 'region:1' },
-        { id: 'b', on: { at: 500_000 }, caption: 'It is **over**.' },
-        { id: 'never', on: { kind: 'process.paused', nth: 1 }, caption: 'Never.' },
-      ],
-      [{ at: 100_000, do: 'continueRun' }],
-    );
-    const demo = await openDemo(link, { page, url: './', pace: 0 });
-    await expect(page.locator('[data-caption] mark')).toHaveText('[a, m]');
-    const sentences = [];
-    while (!(await demo.isAtLastStop())) sentences.push(await demo.next());
-    expect(sentences).toEqual(['It is over.']);
-  },
-);
+test('a script finds the last stop, although a caption waits for an event that never comes', async ({
+  page,
+}) => {
+  const link = await ownLesson(
+    [
+      { id: 'a', on: { at: 200_000 }, caption: 'Keys **[a, m]** are here.', points: 'region:1' },
+      { id: 'b', on: { at: 500_000 }, caption: 'It is **over**.' },
+      { id: 'never', on: { kind: 'process.paused', nth: 1 }, caption: 'Never.' },
+    ],
+    [{ at: 100_000, do: 'continueRun' }],
+  );
+  const demo = await demoOn(page, link);
+  await expect(page.locator('[data-caption] mark')).toHaveText('[a, m]');
+  const sentences = [];
+  while (!(await demo.isAtLastStop())) sentences.push(await demo.next());
+  expect(sentences).toEqual(['It is over.']);
+});
 
 for (const link of [
   '#/design/undo/3?stop=3',

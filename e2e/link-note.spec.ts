@@ -2,7 +2,7 @@ import { RELEASE } from '../src/model/release.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
 import { printSteps } from '../src/scenario/link/run-print.ts';
 import { firstLight } from '../src/scenario/library/first-light.ts';
-import { expect, open, seek, freshTest as test } from './helpers.ts';
+import { expect, freshTest, open, seek, test } from './helpers.ts';
 
 const SAID = /^This link was made with another version of the model: from 0\.\d s on/;
 
@@ -20,31 +20,32 @@ test('a link that another model was made with says so in one line, until it is c
   await expect(note).toHaveCount(0);
 });
 
-test('a link of this page says nothing of the kind, and neither does one of a story @full', async ({
-  page,
-}) => {
-  await open(page, '#/first-light');
-  const link = await page.evaluate(async () => {
-    await window.raftide.seek('3s');
-    await window.raftide.do('kill process=store-2');
-    const made = await window.raftide.link();
-    return made.ok ? made.value : made.error;
-  });
-  for (const address of [link, '#/first-light?t=2s']) {
-    // Another address behind the `#` alone would not load the page anew.
-    await page.goto('about:blank');
-    await open(page, address);
-    await seek(page, '3.5s');
-    await expect(page.getByText(/version of the model/)).toHaveCount(0);
-  }
-});
+freshTest(
+  'a link of this page says nothing of the kind, and neither does one of a story @full',
+  async ({ page }) => {
+    await open(page, '#/first-light');
+    const link = await page.evaluate(async () => {
+      await window.raftide.seek('3s');
+      await window.raftide.do('kill process=store-2');
+      const made = await window.raftide.link();
+      return made.ok ? made.value : made.error;
+    });
+    for (const address of [link, '#/first-light?t=2s']) {
+      // Another address behind the `#` alone would not load the page anew.
+      await page.goto('about:blank');
+      await open(page, address);
+      await seek(page, '3.5s');
+      await expect(page.getByText(/version of the model/)).toHaveCount(0);
+    }
+  },
+);
 
-test('a link says that it is on its way to its moment', async ({ page }) => {
+freshTest('a link says that it is on its way to its moment', async ({ page }) => {
   await page.goto('./#/first-light?t=119s');
   await expect(page.getByRole('progressbar', { name: /^On the way to 119/ })).toBeVisible();
 });
 
-test('every screen tells the reader that its link is of another release @full', async ({ page }) => {
+freshTest('every screen tells the reader that its link is of another release @full', async ({ page }) => {
   const screens = {
     'first-light': 'story',
     'course/2': 'story',

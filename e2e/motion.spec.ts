@@ -93,7 +93,7 @@ function expectSmooth(frames: Awaited<ReturnType<typeof film>>): void {
 }
 
 test.beforeEach(({ page }) => page.addInitScript(count));
-test.use({ viewport: { width: 1100, height: 650 } });
+test.use({ hasPixels: true, viewport: { width: 1100, height: 650 } });
 
 for (const verb of ['split', 'merge', 'move', 'kill'])
   test(`after ${verb}, frames paint and few render${verb === 'split' ? '' : ' @full'}`, async ({ page }) => {

@@ -168,31 +168,28 @@ for (const [story, refs] of Object.entries(POINTED))
     }
   });
 
-freshTest(
-  'a lesson shows the lag chart of a second changefeed, and a message in flight',
-  async ({ page }) => {
-    await open(page, '#/two-feeds?t=3s');
-    await page.getByRole('button', { name: 'cf-2', exact: true }).click();
-    const script = await openTool(page, 'Script');
-    await script.getByRole('button', { name: 'Remove all' }).click();
-    await script.getByLabel('New caption').fill('See **the lag**.');
-    await script.getByLabel('Points at').first().selectOption('The lag');
-    await script.getByRole('button', { name: 'Add caption' }).click();
-    await page.getByRole('button', { name: 'Share', exact: true }).click();
-    const share = page.getByRole('dialog', { name: 'Share' });
-    await share.getByLabel('As a lesson').check();
-    await page.goto(await copiedBy(page, share.getByRole('button', { name: 'Copy link' })));
-    await expectStop(page, 1);
-    await expect(page.locator('[data-pointed]')).toHaveAttribute('data-parts', 'stage:lag');
-    await expect(page.locator('.stage [aria-pressed=true]', { hasText: 'cf-2' })).toBeVisible();
+test('a lesson shows the lag chart of a second changefeed, and a message in flight', async ({ page }) => {
+  await open(page, '#/two-feeds?t=3s');
+  await page.getByRole('button', { name: 'cf-2', exact: true }).click();
+  const script = await openTool(page, 'Script');
+  await script.getByRole('button', { name: 'Remove all' }).click();
+  await script.getByLabel('New caption').fill('See **the lag**.');
+  await script.getByLabel('Points at').first().selectOption('The lag');
+  await script.getByRole('button', { name: 'Add caption' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const share = page.getByRole('dialog', { name: 'Share' });
+  await share.getByLabel('As a lesson').check();
+  await page.goto(await copiedBy(page, share.getByRole('button', { name: 'Copy link' })));
+  await expectStop(page, 1);
+  await expect(page.locator('[data-pointed]')).toHaveAttribute('data-parts', 'stage:lag');
+  await expect(page.locator('.stage [aria-pressed=true]', { hasText: 'cf-2' })).toBeVisible();
 
-    const points = must(await page.locator('.stage-arrow').first().getAttribute('data-ref'), 'an arrow');
-    const beats = [{ id: 'arrow', caption: '**This**', points, on: { at: 3_000_000 } }];
-    const link = await encodeLink(
-      { ...must(libraryDoc('two-feeds'), 'a story'), beats },
-      { at: null, selection: null, look: 'lesson' },
-    );
-    await open(page, link.ok ? link.value : '');
-    await expect(page.locator('.stage-arrow[data-pointed]').first()).toBeVisible();
-  },
-);
+  const points = must(await page.locator('.stage-arrow').first().getAttribute('data-ref'), 'an arrow');
+  const beats = [{ id: 'arrow', caption: '**This**', points, on: { at: 3_000_000 } }];
+  const link = await encodeLink(
+    { ...must(libraryDoc('two-feeds'), 'a story'), beats },
+    { at: null, selection: null, look: 'lesson' },
+  );
+  await open(page, link.ok ? link.value : '');
+  await expect(page.locator('.stage-arrow[data-pointed]').first()).toBeVisible();
+});

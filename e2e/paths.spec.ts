@@ -1,7 +1,8 @@
 import type { Page } from '@playwright/test';
 import { must } from '../src/base/assert.ts';
-import { openDemo } from '../src/playwright/index.ts';
 import { PATH_IDS, stepHref, stepsOf, type PathId } from '../src/scenario/library/paths.ts';
+import { showPixels } from './cheap-page.ts';
+import { demoOn } from './demo.ts';
 import { expect, frameOf, freshTest, open, openAt, test } from './helpers.ts';
 import { expectWholeLabels, watchCanvases } from './labels.ts';
 import { PATHS, questionAt, stepAt } from '../src/scenario/library/path-runs.ts';
@@ -22,8 +23,8 @@ test('a card leads along its path, and the browser’s Back returns a step', asy
   await expect(panel(page)).toHaveAttribute('data-path-step', '1');
 });
 
-freshTest('a demo walks a lesson across steps, and a verb shows everything', async ({ page }) => {
-  const demo = await openDemo('#/design/rawkv-cdc/3', { page, url: './', pace: 0 });
+test('a demo walks a lesson across steps, and a verb shows everything', async ({ page }) => {
+  const demo = await demoOn(page, '#/design/rawkv-cdc/3');
   const first = await demo.sentence();
   expect(await demo.back()).toContain('the read returns v2');
   expect(await demo.next()).toBe(first);
@@ -45,8 +46,8 @@ test('the sorter opens from a capture of the first screen', async ({ page }) => 
   await expect(page.locator('[data-view=tide]')).toBeVisible();
 });
 
-freshTest('a demo opens a step, and undo shows each of its inverses in turn', async ({ page }) => {
-  const demo = await openDemo('#/design/undo/3', { page, url: './', pace: 0 });
+test('a demo opens a step, and undo shows each of its inverses in turn', async ({ page }) => {
+  const demo = await demoOn(page, '#/design/undo/3');
   await expect(page.locator('[data-picture=histories]')).toHaveAttribute('data-torn', '10');
   for (const [at, done] of [
     ['7.203s', 0],
@@ -63,6 +64,7 @@ test('a new syncpoint glides in from behind the last commit @full', async ({ pag
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   await open(page, '#/design/undo/2?stop=2');
   await expectStop(page, 2);
+  await showPixels(page);
   const places = await page.evaluateHandle(() => {
     const seen: number[] = [];
     new MutationObserver(() => {

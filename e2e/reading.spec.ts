@@ -1,5 +1,8 @@
 import { expect, freshTest, open } from './helpers.ts';
 
+// A step of the page's clock waits for the next frame of playback.
+freshTest.use({ hasPixels: true });
+
 const FRAME_MS = 500;
 
 freshTest(

@@ -8,7 +8,6 @@ import {
   copyLink,
   expect,
   freshTest as test,
-  lacksFfmpeg,
   linkOf,
   open,
   openMenu,
@@ -16,6 +15,8 @@ import {
   save,
   seek,
 } from './helpers.ts';
+import { showPixels } from './cheap-page.ts';
+import { lacksFfmpeg } from './ffmpeg.ts';
 import { expectStop, goButton } from './lessons.ts';
 
 /** A state of the page: the link from which its sender starts, what they do there, and a selector of what they then see. */
@@ -117,7 +118,7 @@ for (const [name, link, reach, shows] of KINDS.flat())
     expect(await demo.sentence()).toBe(sent.sentence);
     const video = RECORDED.has(name) ? testInfo.outputPath('screen.mp4') : null;
     test.skip(video !== null && lacksFfmpeg(), 'no ffmpeg');
-    if (video !== null) await demo.record(video, { fps: 3 });
+    if (video !== null) await showPixels(page).then(() => demo.record(video, { fps: 3 }));
     await demo.caption('My own words');
     expect(await demo.sentence()).toBe('My own words');
     if (video === null) return;

@@ -1,6 +1,6 @@
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { packed } from '../src/scenario/testing.ts';
-import { act, expect, open, freshTest as test } from './helpers.ts';
+import { act, expect, open, test } from './helpers.ts';
 
 const SINK = 'mysql://root:hunter2@mysql-1:3306/';
 const SAVED = {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { axeOn } from './axe.ts';
 import { expect, freshTest, momentOf, open, openAt, openTool, test } from './helpers.ts';
+import { showPixels } from './cheap-page.ts';
 
 async function openSheet(page: import('@playwright/test').Page) {
   await page.getByRole('button', { name: 'Share', exact: true }).click();
@@ -79,6 +80,7 @@ test('a stretch of the run is saved as a WebM film @full', async ({ page }) => {
   await page.getByLabel('to', { exact: true }).fill('3.0s');
   await expect(page.getByText('5 pictures')).toBeVisible();
   const saving = page.waitForEvent('download', { timeout: 60_000 });
+  await showPixels(page);
   await page.getByRole('button', { name: 'Record' }).click();
   const film = readFileSync(await (await saving).path());
   // EBML, the container of WebM.

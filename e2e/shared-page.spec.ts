@@ -1,5 +1,8 @@
 import { act, expect, frameOf, open, openTool, test } from './helpers.ts';
 
+// The second test must get the page of the first.
+test.describe.configure({ mode: 'default' });
+
 let loadedAt: number | undefined;
 
 // Each finds the page clean and leaves it changed, so each also passes alone.

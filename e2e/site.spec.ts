@@ -69,6 +69,8 @@ const test = freshTest.extend<{ site: TestSite }, { nextBuild: string }>({
 });
 
 test.use({ serviceWorkers: 'allow' });
+// One worker runs them all, so the next release is built once.
+test.describe.configure({ mode: 'default' });
 
 const sentence = (page: Page | FrameLocator) => page.locator('[data-caption]');
 const onward = (page: Page | FrameLocator) => page.getByRole('button', { name: `Open in ${NEXT}` });

@@ -32,6 +32,49 @@ const PICTURES = {
   reads: ['reads-three-ways?t=4s'],
 };
 
+/** A story of every subject at a busy moment, and the dock with the two tools that paint. */
+const STORIES = [
+  'a-store-dies?t=4.6s',
+  'a-store-dies?t=4.755s&sel=region:6&tool=messages',
+  'first-light?t=6s&tool=heat',
+  'hlc-transfer?t=3.6s',
+  'mq-consumer?t=7.5s',
+  'txn-bank?t=4.5s',
+  'txn-follow?t=2.2062s',
+  'txn-locks-move?t=6.3s',
+  'dr-redo?t=8.5s',
+  'dr-undo?t=1.5s',
+  'fr-vs-leader?t=3s',
+  'ckpt-view-fails?t=8s',
+  'many-changefeeds?t=3s',
+  'ddl-every-kind?t=6s',
+  'store-lost?t=7s',
+  'old-term-entry?t=7s',
+  'incomplete-log?t=3.2s',
+  'stuck-quorum?t=6s',
+  'split-vote?t=3.6s',
+  'slow-capture?t=3.9s',
+  'one-lock-holds-all?t=6s',
+  'lost-lease?t=4.8s',
+  'forgotten-lease?t=5.6s',
+  'ckpt-slow-view?t=6s',
+  'fr-agent-crash?t=4s',
+  'capture-joins?t=9s',
+  'rawkv-case-1?t=2s',
+  'h9-cas-order?t=3s',
+  'new',
+];
+
+/** From a small phone to a desk, with a phone under its browser's bars and one on its side. */
+const DEVICES = [
+  { width: 1440, height: 900 },
+  { width: 820, height: 1180 },
+  { width: 390, height: 844 },
+  { width: 360, height: 740 },
+  { width: 390, height: 664 },
+  { width: 844, height: 390 },
+];
+
 /** Common screens, and the sizes just past a breakpoint, where a layout has the least room. */
 const WIDTHS = [1366, 1536, 1920, 360, 412, 481, 600, 700, 701, 820, 901, 1000, 1100, 1200, 1280];
 const HEIGHTS = [768, 801, 861, 1080, 481, 561, 640, 701, 740];
@@ -40,16 +83,25 @@ const SIZES = WIDTHS.flatMap((width, column) =>
   HEIGHTS.filter((_, row) => row % 3 === column % 3).map((height) => ({ width, height })),
 );
 
-const CASES = Object.entries(PICTURES).flatMap(([kind, links]) => links.map((link) => ({ kind, link })));
+const pictures = partOf(Object.values(PICTURES).flat(), 11);
+const stories = partOf(STORIES, 6);
 
-for (const { kind, link } of partOf(CASES, 11))
-  test(`the ${kind} picture holds while the window is resized: ${link}`, async ({ page }) => {
+// A screen that is in both lists is opened once.
+for (const link of new Set([...pictures, ...stories]))
+  test(`no label collides or is cut while the window is resized: ${link}`, async ({ page }) => {
     test.slow();
-    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await page.emulateMedia({
+      colorScheme: stories.indexOf(link) % 2 === 1 ? 'dark' : 'light',
+      reducedMotion: stories.includes(link) ? 'no-preference' : 'reduce',
+    });
     await open(page, `#/${link}`);
     await expect(page.locator('[data-lesson]:not([data-stop]), main progress')).toHaveCount(0);
     await fetched(page);
-    for (const size of partOf(SIZES, 8)) {
+    const sizes = [
+      ...(stories.includes(link) ? DEVICES : []),
+      ...(pictures.includes(link) ? partOf(SIZES, 8) : []),
+    ];
+    for (const size of sizes) {
       await page.setViewportSize(size);
       await expectWholeLabels(page, `${size.width} × ${size.height}`);
     }

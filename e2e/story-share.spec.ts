@@ -2,6 +2,8 @@ import type { Page } from '@playwright/test';
 import { expect, open, openMenu, painted, pause, seek, freshTest as test, save } from './helpers.ts';
 import { badLabels, fetched } from './labels.ts';
 
+test.use({ hasPixels: true });
+
 const SENTENCE = '[data-caption], .story-steps button';
 
 const squeezed = (text: string) => text.replaceAll(/\s/g, '');

@@ -200,7 +200,8 @@ for (const [name, width, height] of [
       .getByRole('main')
       .evaluate((main) => [main.scrollWidth - main.clientWidth, main.scrollHeight - main.clientHeight]);
     expect(overflow).toEqual([0, 0]);
-    expect(await badLabels(page)).toEqual([]);
+    // `sizes.spec.ts` checks this screen's labels at the other two sizes.
+    if (name === 'a laptop' || name === 'an embed') expect(await badLabels(page)).toEqual([]);
     const { violations } = await axeOn(page).analyze();
     expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
     // A narrow page has the choice of timestamps only in Menu.

@@ -1,5 +1,5 @@
 import { axeOn } from './axe.ts';
-import { expect, freshTest, open, openAt, pause, seek } from './helpers.ts';
+import { expect, freshTest, open, openAt, pause, seek, test } from './helpers.ts';
 
 freshTest(
   'the views say who is late and why, answer SQL, and are fetched only where there are any',
@@ -46,7 +46,7 @@ freshTest(
   },
 );
 
-freshTest('the board keeps its pipes above the answers to a query', async ({ page }) => {
+test('the board keeps its pipes above the answers to a query', async ({ page }) => {
   await openAt(page, 'ckpt-global-vs-partial', '2s');
   await page.locator('[data-verb=query]').click();
   await expect(page.locator('.streams-answers > div')).toHaveCount(2);

@@ -12,6 +12,7 @@ import {
   seek,
   test,
 } from './helpers.ts';
+import { showPixels } from './cheap-page.ts';
 
 const BASE = { v: 1, id: 'time-test', title: 'Time test', untilUs: 20_000_000 };
 
@@ -218,6 +219,7 @@ test('flags, branches and Run until fit the page @full', async ({ page }, info) 
   await seek(page, '5s');
   await act(page, 'put key=g value=hello');
   await seek(page, '8s');
+  await showPixels(page);
   for (const [width, height, theme] of [
     [1440, 900, 'light'],
     [1440, 900, 'dark'],

@@ -7,6 +7,7 @@ import { varyCsv, type VaryReport } from '../src/scenario/trade-off/report.ts';
 import { openDemo } from '../src/playwright/index.ts';
 import { decodeLink } from '../src/scenario/link/codec.ts';
 import { DIAL_IDS } from '../src/scenario/trade-off/dials.ts';
+import { demoOn } from './demo.ts';
 import {
   expect,
   freshTest,
@@ -57,22 +58,19 @@ test('Trade-off shows a dial, the sentence follows a drag, and Back restores the
   await expect.poll(async () => (await openRun(page)).config.raft.tickUs).toBe(100_000);
 });
 
-freshTest(
-  'choosing the chosen point again keeps its curve open, and whole at 200 % zoom',
-  async ({ page }) => {
-    await page.setViewportSize({ width: 960, height: 470 });
-    const demo = await openDemo('#/fr-vs-leader?t=0.2s&vary', { page, url: './', pace: 0 });
-    await expect(sentence(page)).toContainText('agents cut');
-    await expectWholeLabels(page, 'the curve');
-    expect(await demo.point('2')).toContain('agents cut');
-    const dot = button(page, '2 · by agents · Median replica lag · 1.7 ms');
-    for (const control of [dot, button(page, 'by agents')]) {
-      await control.press('Enter');
-      await page.evaluate(() => window.raftide.idle());
-      await expect(dot).toHaveAttribute('aria-pressed', 'true');
-    }
-  },
-);
+test('choosing the chosen point again keeps its curve open, and whole at 200 % zoom', async ({ page }) => {
+  await page.setViewportSize({ width: 960, height: 470 });
+  const demo = await demoOn(page, '#/fr-vs-leader?t=0.2s&vary');
+  await expect(sentence(page)).toContainText('agents cut');
+  await expectWholeLabels(page, 'the curve');
+  expect(await demo.point('2')).toContain('agents cut');
+  const dot = button(page, '2 · by agents · Median replica lag · 1.7 ms');
+  for (const control of [dot, button(page, 'by agents')]) {
+    await control.press('Enter');
+    await page.evaluate(() => window.raftide.idle());
+    await expect(dot).toHaveAttribute('aria-pressed', 'true');
+  }
+});
 
 test('after Kill capture the card proposes the lease, and a link restores the curve', async ({ page }) => {
   test.slow();

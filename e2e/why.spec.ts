@@ -4,9 +4,9 @@ import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 import { libraryDoc } from '../src/scenario/library/index.ts';
 import { encodeLink } from '../src/scenario/link/codec.ts';
 import type { Viewpoint } from '../src/scenario/link/viewpoint.ts';
-import { openDemo } from '../src/playwright/index.ts';
 import { axeOn } from './axe.ts';
-import { act, expect, frameOf, freshTest, linkOf, open, seek, test } from './helpers.ts';
+import { demoOn } from './demo.ts';
+import { act, expect, frameOf, linkOf, open, seek, test } from './helpers.ts';
 
 const headline = (page: Page) => page.locator('[data-view=breaking] [data-caption]');
 const why = (page: Page) => page.getByRole('button', { name: 'Why did it break?' });
@@ -62,8 +62,8 @@ test('a failure that no rule prevents has its commands and its harm, also from t
   expect((await axeOn(page).analyze()).violations).toEqual([]);
 });
 
-freshTest('a demo presses the button', async ({ page }) => {
+test('a demo presses the button', async ({ page }) => {
   const link = await linkTo('forgotten-lease', { rules: { off: ['R-NO-EARLY-VOTE'] } }, { at: 6_000_000 });
-  const demo = await openDemo(link, { url: './', pace: 0, page });
+  const demo = await demoOn(page, link);
   expect(await demo.why()).toMatch(/^Without the rule, a read is stale/);
 });

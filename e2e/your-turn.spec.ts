@@ -1,10 +1,11 @@
 import type { Page } from '@playwright/test';
 import fc from 'fast-check';
-import { openDemo } from '../src/playwright/index.ts';
 import { DESIGN_IDS, type DesignId } from '../src/scenario/library/designs.ts';
 import { stepHref } from '../src/scenario/library/paths.ts';
 import { YOUR_TURNS, yourTurnOf } from '../tests/stories/your-turn.ts';
 import { axeOn } from './axe.ts';
+import { showPixels } from './cheap-page.ts';
+import { demoOn } from './demo.ts';
 import { expect, frameOf, freshTest, linkOf, momentOf, open, test } from './helpers.ts';
 import { expectWholeLabels } from './labels.ts';
 import { expectStop } from './lessons.ts';
@@ -65,6 +66,7 @@ for (const design of DESIGN_IDS)
       await page.setViewportSize({ width: 1366, height: 650 });
       const { stop, switches } = await openTurn(page, design);
       const before = await momentOf(page);
+      await showPixels(page);
       const pass = (ms: number) => page.evaluate((span) => window.raftide.stepClock(span), ms);
       const press = async (index: number, seconds: number) => {
         // It may be disabled.
@@ -106,28 +108,27 @@ const PRESSES: Readonly<Record<string, readonly number[]>> = {
 };
 
 for (const turn of YOUR_TURNS)
-  freshTest(
-    `a demo plays ${turn.name} in the frame, with the same run twice${turn.design === 'rawkv-cdc' ? '' : ' @full'}`,
-    async ({ page }) => {
-      test.slow();
-      const demo = await openDemo(`${stepHref(turn)}?stop=${turn.stop}`, { url: './', pace: 0, page });
-      await expect(demo.press('Explode')).rejects.toThrow(/the switches are: .+; Start again$/);
-      await expect(demo.press('Start again')).rejects.toThrow('it cannot act now');
-      const question = await demo.sentence();
-      const pressAt = async (index: number) => demo.press(await switchAt(page, index).innerText());
-      const [one = 1, other = 0] = PRESSES[turn.name] ?? [];
-      const play = async () => {
-        await pressAt(one);
-        expect(await demo.raftide.moment()).toMatchObject({ at: turn.at, playing: false });
-        await demo.play('400ms');
-        await pressAt(other);
-        await demo.waitFor('log commit');
-        await demo.play('500ms');
-        await expectStop(page, turn.stop);
-        return [await demo.raftide.moment(), await demo.raftide.commands(), await demo.sentence()];
-      };
-      const first = await play();
-      expect(await demo.press('Start again')).toBe(question);
-      expect(await play()).toEqual(first);
-    },
-  );
+  test(`a demo plays ${turn.name} in the frame, with the same run twice${turn.design === 'rawkv-cdc' ? '' : ' @full'}`, async ({
+    page,
+  }) => {
+    test.slow();
+    const demo = await demoOn(page, `${stepHref(turn)}?stop=${turn.stop}`);
+    await expect(demo.press('Explode')).rejects.toThrow(/the switches are: .+; Start again$/);
+    await expect(demo.press('Start again')).rejects.toThrow('it cannot act now');
+    const question = await demo.sentence();
+    const pressAt = async (index: number) => demo.press(await switchAt(page, index).innerText());
+    const [one = 1, other = 0] = PRESSES[turn.name] ?? [];
+    const play = async () => {
+      await pressAt(one);
+      expect(await demo.raftide.moment()).toMatchObject({ at: turn.at, playing: false });
+      await demo.play('400ms');
+      await pressAt(other);
+      await demo.waitFor('log commit');
+      await demo.play('500ms');
+      await expectStop(page, turn.stop);
+      return [await demo.raftide.moment(), await demo.raftide.commands(), await demo.sentence()];
+    };
+    const first = await play();
+    expect(await demo.press('Start again')).toBe(question);
+    expect(await play()).toEqual(first);
+  });

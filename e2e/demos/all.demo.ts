@@ -4,6 +4,8 @@ import { libraryDoc, libraryList } from '../../src/scenario/library/index.ts';
 import { freshTest as test } from '../helpers.ts';
 import { playStory } from './play-story.ts';
 
+test.use({ hasPixels: true });
+
 /** Which stories, and how: set by `npm run demos`. */
 const only = process.env['DEMO_STORY'] ?? '';
 const film = process.env['DEMO_VIDEO'] !== undefined;

@@ -7,6 +7,8 @@ import { openDemo } from '../../src/playwright/index.ts';
 import { DIAL_IDS } from '../../src/scenario/trade-off/dials.ts';
 import { expect, open, painted, freshTest as test } from '../helpers.ts';
 
+test.use({ hasPixels: true });
+
 /** `npm run pictures`: everything in `docs/pictures/`. */
 
 const size = { width: 1280, height: 760 };
