@@ -1,4 +1,5 @@
 import { must } from '../../src/base/assert.ts';
+import { engineOf } from '../../src/engine/testing.ts';
 import type { Fork } from '../../src/model/fork.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
@@ -42,4 +43,12 @@ export function explanationOf(both: Both, fork: Fork): string[] {
     ...[...needs.named, ...needs.folded].map((command) => `needs: ${command}`),
     `harm: ${origin}`,
   ];
+}
+
+/** The checks that fail if only the commands at these places are left. */
+export function violatedWith(scenario: ScenarioDoc, places: readonly number[]): string[] {
+  const commands = scenario.commands.filter((_, i) => places.includes(i));
+  const engine = engineOf({ ...scenario, commands, stopOnViolation: false }, false);
+  engine.advance(scenario.untilUs);
+  return engine.violations.map(({ check }) => check);
 }

@@ -1,0 +1,36 @@
+import { must } from '../../src/base/assert.ts';
+import type { Fork } from '../../src/model/fork.ts';
+import { overlaps } from '../../src/ui/base/geometry.ts';
+import { layoutHistory } from '../../src/ui/breaking/fork/history/layout.ts';
+import { tellHistory } from '../../src/ui/breaking/fork/history/tell-history.ts';
+import { tellFork } from '../../src/ui/breaking/fork/tell-fork.ts';
+import type { Both } from '../../src/ui/breaking/run-both.ts';
+import { speak } from '../../src/ui/strings/index.ts';
+
+function badLabelsAt(width: number, told: ReturnType<typeof tellHistory>): string[] {
+  const bad: string[] = [];
+  const { bars, marks, flights, overlaps: shaded, saved } = layoutHistory(told, width, 280);
+  const labels = [...bars, ...marks, ...flights, ...shaded, ...(saved?.marks ?? [])].flatMap(({ text }) =>
+    text === null || text.words === '' ? [] : text,
+  );
+  for (const [i, { words, box }] of labels.entries()) {
+    const isOutside = box.x < 0 || box.x + box.w > width;
+    const isCovered = labels.slice(0, i).some((other) => overlaps(other.box, box));
+    if (isOutside || isCovered || /undefined|NaN/.test(words)) bad.push(`${words} at ${width}`);
+  }
+  const placed = labels.map(({ words }) => words);
+  for (const { label } of [...told.flights, ...told.overlaps])
+    if (label !== '' && !placed.includes(label) && width > 1000) bad.push(`no place for ${label}`);
+  return bad;
+}
+
+/** Labels that lie on another, leave the picture, or found no place. */
+export async function badLabelsIn(both: Both, fork: Fork): Promise<string[]> {
+  const bad: string[] = [];
+  for (const language of ['zh', 'en'] as const) {
+    await speak(language);
+    const told = tellHistory(fork, must(fork.history, 'a history'), tellFork(fork, both).names);
+    bad.push(...[870, 1320, 1870].flatMap((width) => badLabelsAt(width, told)));
+  }
+  return bad;
+}
