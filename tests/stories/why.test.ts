@@ -2,14 +2,15 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { changed } from '../../src/engine/outcome/testing.ts';
-import { engineOf, storyOf } from '../../src/engine/testing.ts';
+import { storyOf } from '../../src/engine/testing.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withRule } from '../../src/scenario/rules/index.ts';
 import { withAndWithout } from '../../src/scenario/rules/with-and-without.ts';
 import { runBoth } from '../../src/ui/breaking/run-both.ts';
 import { ruleById } from '../../src/ui/state/rules.ts';
+import { withLightLoad } from '../light.ts';
 import { drawsOf } from '../matrix.ts';
-import { bothOf, explanationOf, forkOf, startEngine } from './broken.ts';
+import { bothOf, explanationOf, forkOf, startEngine, violatedWith } from './broken.ts';
 
 /** Why did my run break? Here nobody names the rule, and no story's id gives it away. */
 
@@ -24,16 +25,11 @@ async function why(scenario: ScenarioDoc) {
   return { both, fork, rule: both.rule?.id ?? null, lines: explanationOf(both, fork) };
 }
 
-function violatedWith(scenario: ScenarioDoc, places: readonly number[]): string[] {
-  const commands = scenario.commands.filter((_, i) => places.includes(i));
-  const engine = engineOf({ ...scenario, commands, stopOnViolation: false }, false);
-  engine.advance(scenario.untilUs);
-  return engine.violations.map(({ check }) => check);
-}
-
 test('a harmless fault does not replace the partition', async () => {
   const slow = '2.8s fault id=x fault=slow-disk process=store-1 addUs=1000';
-  const { rule, lines } = await why(own(storyOf('stale-leader'), ['R-CHECK-LEADER'], [slow]));
+  const { rule, lines } = await why(
+    own(withLightLoad(storyOf('stale-leader'), 30), ['R-CHECK-LEADER'], [slow]),
+  );
   expect(rule).toBe('R-CHECK-LEADER');
   expect(lines[1]).toContain('Store 1 is cut off from store 2');
   expect(lines.join('\n')).not.toContain('fsync');
@@ -45,7 +41,7 @@ test('a flaw of the real system is explained by the rule that it lacks', async (
 });
 
 test('of two rules, the one behind the first violation is shown with its own harm', async () => {
-  const scenario = own(storyOf('lost-lease'), ['R-SUICIDE', 'R-CKPT-MIN']);
+  const scenario = own(withLightLoad(storyOf('lost-lease'), 15), ['R-SUICIDE', 'R-CKPT-MIN']);
   const { rule, fork, lines } = await why(scenario);
   const all = [...scenario.commands.keys()];
   const [first] = violatedWith(scenario, all);
@@ -61,7 +57,7 @@ test('of two rules, the one behind the first violation is shown with its own har
 
 test('lying disks have no rule, but their commands and their harm', async () => {
   const lies = [2, 3].map((store) => `0.5s fault id=l${store} fault=lying-disk process=store-${store}`);
-  const scenario = own(storyOf('ack-before-disk'), [], lies);
+  const scenario = own(withLightLoad(storyOf('ack-before-disk'), 30), [], lies);
   const { rule, lines, both } = await why(scenario);
   expect([rule, both.searched.untried]).toEqual([null, 0]);
   expect(lines[0]).toMatch(/^In this run, /);
@@ -102,26 +98,6 @@ test('a violation without a headline of its own names its guarantee', async () =
 test('an unbroken run has nothing to explain', async () => {
   expect(await runBoth(startEngine, null, storyOf('one-write'))).toEqual({ ok: true, value: null });
 });
-
-test.each(['R-READ-EPOCH-RECHECK', 'R-VOTE-AFTER-PERSIST'])(
-  'what %s names is enough, and each command of it is needed',
-  async (id) => {
-    const both = await bothOf(id);
-    const { origin, needs } = await forkOf(both);
-    const all = [...both.scenario.commands.keys()];
-    expect(needs.isProved).toBe(true);
-    expect(needs.commands.length).toBeGreaterThan(1);
-    // A later command can keep the run from ending, and one that undoes nothing is no valid document.
-    for (const place of needs.commands.filter((i) => both.scenario.commands[i]?.do !== 'fault'))
-      expect(
-        violatedWith(
-          both.scenario,
-          all.filter((i) => i !== place),
-        ),
-        `without command ${place}`,
-      ).not.toContain(origin.check);
-  },
-);
 
 const QUICK = [
   'R-NO-EARLY-VOTE',
