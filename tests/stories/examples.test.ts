@@ -7,12 +7,14 @@ import { withRule } from '../../src/scenario/rules/index.ts';
 import { exampleFor } from '../../src/ui/compare/example.ts';
 import { runExample } from '../../src/ui/panels/console-example.ts';
 import { compareRuns } from '../../src/ui/state/comparison.ts';
+import { readGolden } from '../goldens.ts';
 import { oneOfEach, partOf } from '../matrix.ts';
 import { openTab, type TestTab, valueOf } from '../page/tab.ts';
 import { startEngine } from './broken.ts';
 
 const docOf = (id: string) => must(libraryDoc(id), 'the story');
 const STORIES = libraryList().map(({ id }) => id);
+const SHORTEST_FIRST = STORIES.toSorted((a, b) => readGolden(a).events - readGolden(b).events);
 
 /** With a bank, other load or none; with a changefeed or without; with a rule or without. */
 function kindOf(id: string): string {
@@ -28,7 +30,7 @@ describe('the example of Compare', () => {
     return valueOf(await compareRuns(startEngine, { a, b }, until, () => undefined)).effects;
   }
 
-  test.each(oneOfEach(STORIES, kindOf))(
+  test.each(oneOfEach(SHORTEST_FIRST, kindOf))(
     '%s: the variant is worse, and without a rule it violates a check',
     async (id) => {
       const worse = (await effectsIn(docOf(id))).filter(({ a, b }) => b > a).map(({ figure }) => figure);
@@ -75,7 +77,7 @@ describe('the example of Console', () => {
     );
   }
 
-  test.each([...new Set([...oneOfEach(STORIES, kindOf), ...partOf(STORIES, 8)])])(
+  test.each([...new Set([...oneOfEach(SHORTEST_FIRST, kindOf), ...partOf(STORIES, 8)])])(
     '%s: each line is answered',
     async (id) => {
       const wanted = kindOf(id).startsWith('bank') ? TRANSFER : PUT_AND_GET;

@@ -13,7 +13,7 @@ import { holdsUntil } from '../../src/ui/narration/script.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
 import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
 import { GOLDEN_MS, readGolden, runDigestOf, THOROUGH } from '../goldens.ts';
-import { partOf } from '../matrix.ts';
+import { partOf, TEST_ALL } from '../matrix.ts';
 
 /** A story is played once with history, as on the page: a visitor acts, undoes that, and seeks. The fingerprint must not change. Then the visitor plays on. */
 
@@ -34,8 +34,13 @@ const CANNOT_GO_ON = [
 /** At their end PD cannot give an order: it is cut off from a leader, or has just restarted. The page offers the way out. */
 const NEED_A_WAY_OUT = ['hlc-transfer', 'hlc-unapplied', 'write-without-pd'];
 
-const playedOn = partOf(CATALOGUE, 48).map(({ id }): string => id);
-const stories = new Set([...partOf([...THOROUGH]), ...partOf(CATALOGUE, 24).map(({ id }) => id)]);
+/** A story is gone over many times here, so the plain run takes its part from the short half of them. */
+const EVENTS_MAX = 14_000;
+const SHORT = CATALOGUE.map(({ id }): string => id).filter(
+  (id) => TEST_ALL || readGolden(id).end.events <= EVENTS_MAX,
+);
+const playedOn = partOf(SHORT, 24);
+const stories = new Set([...partOf([...THOROUGH]), ...partOf(SHORT, 12)]);
 
 test.each([...stories])(
   '%s is the same after undone actions and random seeks',
