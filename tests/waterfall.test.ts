@@ -9,8 +9,10 @@ import { latencyOf } from '../src/model/journal.ts';
 import type { TraceRecord } from '../src/model/trace.ts';
 import { durationOf } from '../src/model/waterfall.ts';
 import type { Waterfall, WriteId } from '../src/model/waterfall.ts';
+import type { ScenarioDoc } from '../src/scenario/document/document.ts';
 import { storyOf } from '../src/engine/testing.ts';
 import { rowName, sentenceOf, totalsOf } from '../src/ui/waterfall/words.ts';
+import { smallOf } from './light.ts';
 import { partOf } from './matrix.ts';
 import { Meter } from '../src/engine/figures/meter.ts';
 import { Journal } from '../src/engine/journal/journal.ts';
@@ -18,8 +20,8 @@ import { Journal } from '../src/engine/journal/journal.ts';
 const S = 1_000_000;
 
 /** The engine keeps almost no records, so no answer can come from them. */
-function open(id: string, seed?: number) {
-  const scenario = storyOf(id);
+function open(story: string | ScenarioDoc, seed?: number) {
+  const scenario = typeof story === 'string' ? storyOf(story) : story;
   const built = createCore(
     { ...scenario, seed: seed ?? scenario.seed },
     { history: true, isOpenEnded: true, recordsMax: 64 },
@@ -41,8 +43,8 @@ function slowest(core: EngineCore, from = 0): Waterfall {
 }
 
 /** The slowest write after some actions at 1 s. */
-function after(id: string, forUs: number, ...actions: Action[]) {
-  const { core } = open(id);
+function after(story: string | ScenarioDoc, forUs: number, ...actions: Action[]) {
+  const { core } = open(story);
   core.rewrite([{ do: 'continueRun' } as const, ...actions].map((action) => ({ ...action, at: S })));
   core.advance(S + forUs);
   const write = slowest(core, S);
@@ -164,7 +166,10 @@ test('slow disks show in the wait for Raft', () => {
 test('a write without a majority waits, and then fails', () => {
   const kills = ['store-1', 'store-2'].map((process): Action => ({ do: 'kill', process }));
   expect(after('a-store-dies', 2 * S, ...kills).sentence).toMatch(/is still waiting after .* are down\.$/);
-  const { core } = after('a-store-dies', 45 * S, ...kills, { do: 'put', key: 'mine', value: 'v' });
+  // The client takes long to give up, so nothing else goes on meanwhile.
+  const { cluster, ...story } = smallOf(storyOf('a-store-dies', { workload: [] }));
+  const idle = { ...story, cluster: { ...cluster, captures: [], recovery: null, changefeeds: [] } };
+  const { core } = after(idle, 45 * S, ...kills, { do: 'put', key: 'mine', value: 'v' });
   const own = must(
     core.journal(S, core.at).writes.find(({ key }) => key === 'mine'),
     'put',

@@ -16,13 +16,14 @@ import { DESIGN_IDS, DESIGNS } from '../../src/scenario/library/designs.ts';
 import { tellOnStage } from '../../src/ui/base/cause-words.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
 import { say } from '../../src/ui/strings/index.ts';
+import { withLightLoad } from '../light.ts';
 import { drawsOf, TEST_ALL } from '../matrix.ts';
 
 /** The culprit is found by leaving each command out, so nothing here trusts `engine/causes`. */
 
 const STORIES = ['a-store-dies', ...DESIGN_IDS.map((id) => DESIGNS[id].stories[0])];
-/** In seconds: when the first command comes, and how long the run goes on from then. */
-const TIMES = { watchable: { from: 3, lasts: 8 }, real: { from: 6, lasts: 22 } } as const;
+/** In seconds: when the first command comes, and how long the run goes on from then. `perS` requests of each workload are enough to meet an outage. */
+const TIMES = { watchable: { from: 2, lasts: 8, perS: 15 }, real: { from: 6, lasts: 22, perS: 5 } } as const;
 /** Leaving the culprit out saves at least this much, and this many times what any other command saves. */
 const CLEAR = { us: 700_000, times: 3 };
 
@@ -105,8 +106,8 @@ const CASES = STORIES.flatMap((id, i) =>
 test.each(CASES)(
   'a cost in $id on $timers timers names the command without which it is gone',
   ({ id, timers, seed }) => {
-    const { from, lasts } = TIMES[timers];
-    const story = withTimers(storyOf(id, { commands: [], beats: [] }), timers);
+    const { from, lasts, perS } = TIMES[timers];
+    const story = withLightLoad(withTimers(storyOf(id, { commands: [], beats: [] }), timers), perS);
     const draw = fc.tuple(
       fc
         .shuffledSubarray(commandsFor(engineAt(story, US_PER_S).frame()), { minLength: 2, maxLength: 3 })

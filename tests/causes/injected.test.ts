@@ -79,8 +79,8 @@ describe('with two harms', () => {
 describe('with a request during the harm', () => {
   /** The causes of each kind of waiter, some seconds after the request. */
   function waitsAfter(setup: SetupId, harm: Harm, request: string) {
-    return framesOf(setup, 'watchable', [harm], [request])
-      .filter(({ outcome: { atMs } }) => atMs > 8_000 && atMs < 8_900)
+    return framesOf(setup, 'watchable', [harm], [request], 8_900)
+      .filter(({ outcome: { atMs } }) => atMs > 8_000)
       .flatMap(({ outcome }) => waitsOf(outcome));
   }
   const rootsOf = (waits: readonly Wait[], waiter: string) => [

@@ -19,8 +19,9 @@ export function framesOf(
   timers: Timers,
   harms: readonly Harm[],
   asked: readonly string[] = [],
+  endAt: number = SCHEDULES[timers].endAt,
 ): Frame[] {
-  const { harmAt, repairAt, step, calm, endAt } = SCHEDULES[timers];
+  const { harmAt, repairAt, step, calm } = SCHEDULES[timers];
   const script = [
     ...harms.map(({ action }) => `${harmAt}ms ${action}`),
     ...asked.map((action) => `${harmAt + 1_000}ms ${action}`),

@@ -6,24 +6,25 @@ import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withTimers } from '../../src/scenario/document/with-timers.ts';
 import { tellOnStage } from '../../src/ui/base/cause-words.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
 import { resultWords } from '../../src/ui/state/outcome-words.ts';
 import { spansAt } from '../../src/ui/subjects/spans.ts';
+import { smallOf } from '../light.ts';
+import { tellerOf } from '../narration/teller.ts';
 
 /** What the page says once a story's script is left. */
 
 function momentOf(story: ScenarioDoc, seconds: number, ...clicks: string[]) {
   const engine = engineAt(changed(story, clicks), Math.round(seconds * US_PER_S));
   const frame = engine.frame();
-  const told = toldOf(engine, story);
+  const tell = tellerOf(engine, story);
   const { cause, lagMs } = deliveryOf(frame.outcome, 'cf-1');
   return {
     engine,
     frame,
-    told,
+    tell,
     lagMs,
     root: cause && tellOnStage(cause.says, frame),
-    steps: told.steps.map(({ words }) => words),
+    steps: () => tell().steps.map(({ words }) => words),
   };
 }
 
@@ -46,8 +47,8 @@ test('after a capture’s death no store or Region is ever blamed', () => {
 });
 
 test('the death of PD’s leader is told with what it holds back', () => {
-  const { root, told } = momentOf(FIRST, 4, '3s kill process=pd-1');
-  expect([root, told.plain]).toEqual([
+  const { root, tell } = momentOf(FIRST, 4, '3s kill process=pd-1');
+  expect([root, tell().plain]).toEqual([
     'pd-1 is down',
     'You killed pd-1. Changefeed cf-1 waits for PD to elect a leader.',
   ]);
@@ -55,7 +56,7 @@ test('the death of PD’s leader is told with what it holds back', () => {
 
 test('a cut link is not said to have spans', () => {
   const cuts = [1, 2, 3].map((n) => `3s fault id=f${n} fault=cut-link from=capture-b to=pd-${n}`);
-  expect(momentOf(FIRST, 4, ...cuts.toReversed()).told.plain).toMatch(
+  expect(momentOf(FIRST, 4, ...cuts.toReversed()).tell().plain).toMatch(
     /\. Changefeed cf-1 waits for a lease to run out\.$/,
   );
 });
@@ -65,30 +66,30 @@ test('a capture whose lease ran out long ago is not blamed', () => {
 });
 
 test('without captures nothing is promised, and the worst lag is the present one', () => {
-  expect(momentOf(FIRST, 4, KILL_B, KILL_A).steps).toEqual(['capture A dies']);
-  const { engine, told, lagMs } = momentOf(FIRST, 14, KILL_B, KILL_A);
-  expect(told.plain).toMatch(/waits for a restart: capture A and capture B are down\.$/);
-  const figures = must(toldOf(engine, FIRST, 0, Infinity).experiment, 'an experiment').latest.with;
+  expect(momentOf(FIRST, 4, KILL_B, KILL_A).steps()).toEqual(['capture A dies']);
+  const { engine, tell, lagMs } = momentOf(smallOf(FIRST), 14, KILL_B, KILL_A);
+  expect(tell().plain).toMatch(/waits for a restart: capture A and capture B are down\.$/);
+  const figures = must(tell(0, Infinity).experiment, 'an experiment').latest.with;
   expect(figures.lags[0]?.worstUs).toBeCloseTo((lagMs ?? 0) * US_PER_MS);
   expect(JSON.stringify(engine.inspect('changefeed:cf-1')?.facts)).not.toContain('no owner');
 });
 
 test('without a majority no election is promised', () => {
-  const { told, steps } = momentOf(FIRST, 3.5, '3s kill process=store-1', '3s kill process=store-2');
-  expect(told.plain).toContain('No Region has a majority of replicas: store 1 and store 2 are down.');
-  expect(steps).toEqual(['store 2 dies']);
+  const { tell, steps } = momentOf(FIRST, 3.5, '3s kill process=store-1', '3s kill process=store-2');
+  expect(tell().plain).toContain('No Region has a majority of replicas: store 1 and store 2 are down.');
+  expect(steps()).toEqual(['store 2 dies']);
 });
 
 test('a merge names the dead store within a second', () => {
-  const { told, steps } = momentOf(
+  const { tell, steps } = momentOf(
     FIRST,
     9,
     '2s kill process=store-3',
     '5s splitRegion region=4',
     '8s mergeRegion region=4',
   );
-  expect(told.plain).toMatch(/every replica has caught up, and store 3 is down\.$/);
-  expect(steps).toEqual([]);
+  expect(tell().plain).toMatch(/every replica has caught up, and store 3 is down\.$/);
+  expect(steps()).toEqual([]);
 });
 
 test('the badge says that writes wait before the result changes', () => {

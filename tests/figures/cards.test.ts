@@ -90,6 +90,8 @@ test.each<[DesignId, string, Change, Range, Range]>([
     'each zone has one replica, so the leader sends two copies of 1.2 kB fewer',
     ({ cluster, ...story }) => ({
       ...story,
+      // The figure is per write, so a part of the run shows it.
+      untilUs: 4 * US_PER_S,
       cluster: { ...cluster, stores: cluster.stores.filter(({ learners }) => learners !== true) },
     }),
     [-300, 0],

@@ -23,12 +23,16 @@ import { libraryList } from '../../src/scenario/library/index.ts';
 import { stepRun } from '../../src/scenario/library/path-runs.ts';
 import { stepsOf } from '../../src/scenario/library/paths.ts';
 import { readGolden } from '../goldens.ts';
+import { withLightLoad } from '../light.ts';
 import { quickButtons } from '../offers.ts';
 
 /** A cheap story has at most this many events in its first ten seconds. */
 const EVENTS_MAX = 33_000;
 /** Hibernating Regions cause few events, but take over a minute once PD balances them. */
 const REGIONS_MAX = 500;
+
+/** A moment is played about six times, so no drawn story has more load than the first screen. Production timers run for longer. */
+const REQUESTS_PER_S = { watchable: 30, real: 10 };
 
 const CHEAP = libraryList()
   .map(({ id }) => storyOf(id))
@@ -84,7 +88,8 @@ export function drawMoment(seed: number, mayTouch = true, id?: string) {
     lookAfterMs,
     touch: drawn,
   } = must(fc.sample(PLAN, { seed, numRuns: 1, unbiased: true })[0], 'a plan');
-  const plain = id === undefined ? drawnStory : storyOf(id);
+  const perS = REQUESTS_PER_S[isOnProductionTimers ? 'real' : 'watchable'];
+  const plain = id === undefined ? withLightLoad(drawnStory, perS) : storyOf(id);
   const story = isOnProductionTimers ? withTimers(plain, 'real') : plain;
   const engine = engineOf(story);
   const wait = (ms: number) =>

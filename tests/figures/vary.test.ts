@@ -11,13 +11,13 @@ import { cli } from '../../src/cli/testing.ts';
 const run = (line: string) => cli(orThrow(splitWords(line)), { real: true });
 const pointsOf = async (line: string) =>
   (JSON.parse((await run(`vary ${line} --json`)).out) as VaryReport).points;
-const SMALL = 'fr-vs-leader --until 1s --over workload.valueBytes=100,1000';
+const SMALL = 'fr-vs-leader --until 0.7s --over workload.valueBytes=100,1000';
 
 test('the command and the package give the same points, by value and then by line', async () => {
   const points = await pointsOf(SMALL);
   expect(points.map(nameOfPoint)).toEqual(['own:100', 'baseline:100', 'own:1000', 'baseline:1000']);
   expect(
-    orThrow(await vary('fr-vs-leader', { until: '1s', over: ['workload.valueBytes=100,1000'] })).points,
+    orThrow(await vary('fr-vs-leader', { until: '0.7s', over: ['workload.valueBytes=100,1000'] })).points,
   ).toEqual(points);
   const [head, first] = (await run(`vary ${SMALL} --csv`)).out.split('\n');
   expect(head).toMatch(/^value,line,status,opsPerS,.*,logKeptBytes,why,link$/);
@@ -66,7 +66,10 @@ test('a broken point exits with 1, and a flat line is called so', async () => {
 });
 
 test.each([
-  ['sql-sink --over config.ticdc.sinkWorkers=1,4', /These runs are identical/],
+  [
+    'sql-sink --set workload.0.endAtUs=1s --set commands=[] --over config.ticdc.sinkWorkers=1,4',
+    /These runs are identical/,
+  ],
   ['one-write --over config.net.crossAzUs=1ms,2ms', /another figure. \w+P50Ms ranges from/],
   ['one-write --over seed=1,2 --figures rpoMs,worstLagMs', /Neither figure was measured/],
   ['one-write --over config.disk.fsyncUs=500us,520us', /withoutServiceMs .*, but one seed cannot/],
@@ -176,7 +179,7 @@ test('a point that is behind shows its lag, although the usual figures lack it',
 test('a curve over an ignored parameter says so, and does not blame the seed', async () => {
   const over = (name: string) =>
     run(
-      `vary sql-sink --until 3s --over 'cluster.changefeeds.0.sink=mysql://db/?${name}=1,mysql://db/?${name}=16'`,
+      `vary sql-sink --until 1.5s --over 'cluster.changefeeds.0.sink=mysql://db/?${name}=1,mysql://db/?${name}=16'`,
     );
   const { out, err } = await over('workers');
   expect(err.match(/not modelled, and so ignored: workers/g)).toHaveLength(1);

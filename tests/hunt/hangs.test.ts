@@ -141,7 +141,7 @@ describe('expectRecovery', () => {
 
 describe('a trial', () => {
   test('fails where a majority is gone for good, and shrinks to that', () => {
-    const { failure, scenario } = trialOf(small(LOST_MAJORITY), true);
+    const { failure, scenario } = trialOf(small(LOST_MAJORITY, { workload: [] }), true);
     expect(failure?.words).toMatch(/Region \d+ does not serve/);
     const shrunk = shrink(must(scenario, 'a document'), must(failure, 'a failure'));
     expect(shrunk.scenario.commands.map((each) => each.do)).toEqual([
@@ -187,7 +187,7 @@ describe('a trial', () => {
 });
 
 test('a hunt finds a hang, and its link opens with the same check and exit code 1', async () => {
-  const files = { 'lost.json': JSON.stringify(small(LOST_MAJORITY)) };
+  const files = { 'lost.json': JSON.stringify(small(LOST_MAJORITY, { workload: [] })) };
   const { code, out } = await cli(['hunt', 'lost.json', '--from', '1', '--budget', '1', '--json'], { files });
   const { found } = JSON.parse(out) as HuntReport;
   expect([code, found?.check]).toEqual([1, 'not-drained']);

@@ -18,6 +18,7 @@ import { chosenRegion, nameOfVerb, verbsOf } from '../../src/ui/narration/verbs.
 import type { Verb, VerbId } from '../../src/ui/narration/verbs.ts';
 import { baselineOf, designOf } from '../../src/scenario/library/design-of.ts';
 import type { Compared } from '../../src/ui/subjects/sides.ts';
+import { withLightLoad } from '../light.ts';
 import { measured } from '../measured.ts';
 
 const openerOf = (design: DesignId) => storyOf(DESIGNS[design].stories[0]);
@@ -195,16 +196,16 @@ test('the restarts after a failed view are told at once', () => {
 
 test('traffic that rose by a tenth is not said to have stayed', () => {
   const story = { ...openerOf('follower-replication'), commands: [] };
-  const engine = engineAt(story, 2 * US_PER_S);
+  const engine = engineAt(story, US_PER_S);
   for (const id of ['split', 'split', 'move'] as const) {
     expect(press(engine, id)).toBe(true);
-    engine.advance(engine.at + 5 * US_PER_S);
+    engine.advance(engine.at + 2 * US_PER_S);
   }
   expect(toldOf(engine, story).plain).toMatch(/changed little: (2\.9|3\.\d)\skB a write, against 2\.7\skB/);
 });
 
 test('the lease of a killed owner runs out before the next owner is elected', () => {
-  const story = openerOf('ticdc');
+  const story = withLightLoad(openerOf('ticdc'), 5);
   const engine = engineAt(story, 2.5 * US_PER_S);
   expect(press(engine, 'kill-owner')).toBe(true);
   engine.advance(engine.at + 9 * US_PER_S);
@@ -256,7 +257,7 @@ function buttonAfter(story: ScenarioDoc, id: VerbId, ...actions: Action[]): stri
 }
 
 test('a verb calls no store an agent that is none', () => {
-  const story = openerOf('follower-replication');
+  const story = withLightLoad(openerOf('follower-replication'), 10);
   expect(buttonAfter(story, 'kill-agent')).toBe('Kill agent: store 2');
   expect(buttonAfter(story, 'kill-agent', { do: 'kill', process: 'store-1' })).toBe('Restart store: 1');
   expect(buttonAfter(otherReplication(story), 'kill-agent')).toBe('Kill agent: no agent');
@@ -271,7 +272,7 @@ test.each<[string, Action[]]>([
 });
 
 test('with the only capture dead, no step waits for captures to follow a split', () => {
-  const story = openerOf('rawkv-cdc');
+  const story = withLightLoad(openerOf('rawkv-cdc'), 50);
   const engine = engineAt(story, 2 * US_PER_S);
   for (const id of ['kill', 'split'] as const) {
     expect(press(engine, id)).toBe(true);

@@ -5,11 +5,13 @@ import type { Engine } from '../../src/engine/index.ts';
 import { parseAction } from '../../src/scenario/actions/parse-action.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
-import { toldOf } from '../../src/ui/narration/testing.ts';
+import { withLightLoad, smallOf } from '../light.ts';
+import { tellerOf } from './teller.ts';
 
 const S = 1_000_000;
 const storyOf = (id: string): ScenarioDoc => must(libraryDoc(id), id);
 const SCENARIO = storyOf('a-store-dies');
+const SMALL = smallOf(SCENARIO);
 
 function engineOf(scenario: ScenarioDoc): Engine {
   const built = createEngine(scenario, { history: true });
@@ -17,7 +19,7 @@ function engineOf(scenario: ScenarioDoc): Engine {
   return built.value;
 }
 
-/** A story in which a visitor clicks at these seconds, which ends its script. Gives what is said at any second. */
+/** A story in which a visitor clicks at these seconds, which ends its script. Gives what is said at any second, in their order. */
 function visit(story: ScenarioDoc, ...clicks: readonly (readonly [seconds: number, action: string])[]) {
   const added = clicks.map(([seconds, text]) => {
     const action = parseAction(text);
@@ -26,9 +28,10 @@ function visit(story: ScenarioDoc, ...clicks: readonly (readonly [seconds: numbe
   });
   const script = story.commands.filter(({ at }) => at <= (added[0]?.at ?? Infinity));
   const engine = engineOf({ ...story, commands: [...script, ...added] });
+  const tell = tellerOf(engine, story);
   return (seconds: number) => {
     engine.seek(Math.round(seconds * S));
-    return toldOf(engine, story);
+    return tell();
   };
 }
 
@@ -83,10 +86,10 @@ describe('the first story', () => {
 
 describe('a visitor who leaves the script', () => {
   it('is told what was asked until it has happened', () => {
-    const at = visit(SCENARIO, [10, 'splitRegion region=4']);
-    expect(at(10.001).plain).toBe('You asked to split Region 4.');
-    expect(at(10.005).plain).toBe('You split Region 4 in two.');
-    expect(at(10.005).highlights.cut?.region).toBe(7);
+    const at = visit(SCENARIO, [2, 'splitRegion region=4']);
+    expect(at(2.001).plain).toBe('You asked to split Region 4.');
+    expect(at(2.005).plain).toBe('You split Region 4 in two.');
+    expect(at(2.005).highlights.cut?.region).toBe(7);
   });
 
   it('gets one sentence for quick clicks, measured against a run without all of them', () => {
@@ -116,26 +119,26 @@ describe('a visitor who leaves the script', () => {
 
   it('is told that nothing is answered without a majority, and when that is over', () => {
     const at = visit(
-      SCENARIO,
-      [3, 'kill process=store-2'],
-      [7, 'kill process=store-3'],
-      [17, 'restart process=store-2'],
+      SMALL,
+      [1, 'kill process=store-2'],
+      [5, 'kill process=store-3'],
+      [15, 'restart process=store-2'],
     );
-    for (const seconds of [9.5, 16])
+    for (const seconds of [7.5, 14])
       expect(at(seconds).plain).toContain(
         'You killed store 3. No Region has a majority of replicas: store 2 and store 3 are down.',
       );
-    expect(at(27).plain).toMatch(/^You restarted store 2\. Writes were answered again/);
+    expect(at(25).plain).toMatch(/^You restarted store 2\. Writes were answered again/);
   });
 
   it('is told when PD could not finish what was asked', () => {
     const at = visit(
-      SCENARIO,
+      SMALL,
       [2, 'fault id=f fault=stall-disk process=store-3'],
-      [7, 'transferLeader region=4 store=3'],
+      [7, 'transferLeader region=1 store=3'],
     );
     expect(at(15.5).plain).toMatch(
-      /^You asked to move the leader of Region 4 to store 3\. (That was not finished after 8\.0 s|PD gave up)/,
+      /^You asked to move the leader of Region 1 to store 3\. (That was not finished after 8\.0 s|PD gave up)/,
     );
   });
 
@@ -161,7 +164,7 @@ describe('a visitor who leaves the script', () => {
   });
 
   it('is told what a dead queue, a dead capture and a slow view do', () => {
-    const queue = visit(storyOf('mq-consumer'), [2, 'kill process=kafka-1']);
+    const queue = visit(withLightLoad(storyOf('mq-consumer'), 10), [2, 'kill process=kafka-1']);
     for (const seconds of [4, 12])
       expect(queue(seconds).plain).toBe('You killed kafka-1. Changefeed cf-1 waits for a restart.');
     expect(visit(storyOf('owner-switch'), [1.5, 'kill process=capture-b'])(2).plain).toBe(
@@ -181,10 +184,11 @@ describe('a visitor who leaves the script', () => {
       commands.find((command) => command.do === 'disaster'),
       'a disaster',
     ).at;
+    const tell = tellerOf(engine, story);
     const said = new Set<string>();
     for (let at = disasterAt; at <= story.untilUs; at += 250_000) {
       engine.seek(at);
-      said.add(toldOf(engine, story).plain);
+      said.add(tell().plain);
     }
     expect(
       [...said].filter((words) => !/upstream cluster is lost for good|^Recovered by undo/.test(words)),

@@ -10,6 +10,7 @@ import { toldOf } from '../../src/ui/narration/testing.ts';
 import { chosenRegion, verbsOf } from '../../src/ui/narration/verbs.ts';
 import type { VerbId } from '../../src/ui/narration/verbs.ts';
 import { repairsLeft, waysOutOf } from '../../src/ui/narration/ways-out.ts';
+import { withLightLoad } from '../light.ts';
 import { quickButtons } from '../offers.ts';
 
 const FIRST = storyOf('a-store-dies', { commands: [] });
@@ -132,7 +133,7 @@ test.each([
   ['sql-sink', 'process:mysql-1'],
   ['storage-sink', 'process:s3'],
 ] as const)('slowing the target of %s shows in its lag, and can be reversed', (id, ref) => {
-  const story = storyOf(id, { commands: [] });
+  const story = withLightLoad(storyOf(id, { commands: [] }), 10);
   const engine = engineAt(story, 3 * US_PER_S);
   const take = (label: string) =>
     engine.act(

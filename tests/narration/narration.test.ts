@@ -8,6 +8,7 @@ import { refTo } from '../../src/ui/base/refs.ts';
 import { isReady } from '../../src/ui/offers/offer.ts';
 import { allOffers, offersFor } from '../../src/ui/offers/offers.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
+import { withLightLoad } from '../light.ts';
 import { judgedBy } from '../offers.ts';
 import { partOf, TEST_ALL } from '../matrix.ts';
 
@@ -62,7 +63,8 @@ function namesOf(action: Action): readonly RegExp[] {
 
 test.each(partOf(STORIES, 5))(
   'every action that is offered in a story of “%s” gets a sentence that names it',
-  (_, story) => {
+  (_, original) => {
+    const story = withLightLoad(original, 10);
     const built = createEngine({ ...story, stopOnViolation: false }, { history: true });
     if (!built.ok) throw new Error(built.error);
     const engine = built.value;

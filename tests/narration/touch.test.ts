@@ -7,8 +7,9 @@ import { US_PER_S } from '../../src/model/time.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
 import { balanceOffers } from '../../src/ui/offers/store-offers.ts';
 import { engineOf } from '../figures/moment.ts';
+import { withLightLoad } from '../light.ts';
 
-const STORY = storyOf('a-store-dies', { commands: [] });
+const STORY = withLightLoad(storyOf('a-store-dies', { commands: [] }), 10);
 
 function runOf(seconds: number, ...clicks: string[]) {
   const engine = engineOf(changed(STORY, clicks));

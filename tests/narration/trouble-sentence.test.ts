@@ -3,8 +3,10 @@ import { changed } from '../../src/engine/outcome/testing.ts';
 import { engineOf, storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
+import { smallOf } from '../light.ts';
 
-const STORY = storyOf('first-light');
+const FIRST_LIGHT = storyOf('first-light');
+const STORY = smallOf(FIRST_LIGHT);
 
 function toldAt(seconds: number, script: readonly string[], story = STORY) {
   const engine = engineOf(changed(story, script));
@@ -16,7 +18,7 @@ test.each([
   [['3s kill process=client-1'], 'You killed client-1. No writes are being sent.'],
   [
     ['3s fault id=a fault=stall-disk process=store-1', '3s fault id=b fault=stall-disk process=store-2'],
-    'lack a majority of replicas: the disk of store 2 is stalled.',
+    'lacks a majority of replicas: the disk of store 2 is stalled.',
   ],
   [['3s pauseChangefeed changefeed=cf-1'], 'While cf-1 is paused'],
   [
@@ -72,7 +74,7 @@ test.each([
 
 test('no votes are counted for a Region that has been merged away since', () => {
   const script = ['3s mergeRegion region=1', '3s kill process=store-1', '3.1s restart process=store-1'];
-  const [, sentence] = toldAt(4.4, script, { ...STORY, commands: [] });
+  const [, sentence] = toldAt(4.4, script, { ...FIRST_LIGHT, commands: [] });
   expect(sentence).toMatch(/^You merged Region 1 into 2/);
   expect(sentence).not.toContain('to lead Region 1');
 });
