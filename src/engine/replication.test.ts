@@ -2,15 +2,20 @@ import { describe, expect, it } from 'vitest';
 import { must } from '../base/assert.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import type { TraceRecord } from '../model/trace.ts';
-import { engineOf, storyOf } from './testing.ts';
+import { engineOf, loadedUntil, storyOf } from './testing.ts';
 
 const MS = 1_000;
 const S = 1_000 * MS;
 /** When the fault of each row begins; the cluster is calm by then. */
-const FAULT = 3 * S;
+const FAULT = S;
+
+/** A story without its script. Its load outlasts the last repair, and the replicas then have time to catch up. */
+function briefly(id: string): ScenarioDoc {
+  return loadedUntil(storyOf(id, { commands: [], beats: [], untilUs: FAULT + 4 * S }), FAULT + 2.6 * S);
+}
 
 /** Two voters in zones 1 and 2, one in zone 3. Store 1 leads, store 3 passes on to store 4. */
-const CALM = storyOf('fr-2-2-1', { commands: [], beats: [], untilUs: 9 * S });
+const CALM = briefly('fr-2-2-1');
 const { config } = CALM;
 const HEARTBEAT = config.raft.tickUs * config.raft.heartbeatTicks;
 const ELECTION = config.raft.tickUs * config.raft.electionTicks;
@@ -86,7 +91,7 @@ function withSettings(
 }
 
 /** A voter per zone, stores 1 to 3, and a learner beside each, stores 4 to 6. */
-const LEARNERS = storyOf('fr-three-az-learners', { beats: [], untilUs: 9 * S });
+const LEARNERS = briefly('fr-three-az-learners');
 
 /** What goes wrong, whom it concerns, and for how long that one gets nothing at most. */
 interface Row {
@@ -184,7 +189,7 @@ describe('when one copy serves a zone and', () => {
   it('nothing goes wrong, all get everything at once', () => {
     const outcome = run(CALM);
     for (const store of [2, 3, 4, 5])
-      expect(Math.max(...gaps(outcome, store, FAULT, 5 * S))).toBeLessThan(CALM_GAP);
+      expect(Math.max(...gaps(outcome, store, FAULT, FAULT + 2 * S))).toBeLessThan(CALM_GAP);
   });
 
   it.each(MATRIX)('$event', (row) => {
@@ -272,7 +277,7 @@ describe('a zone whose replicas were away for longer than the log reaches back',
 
 describe('group commit', () => {
   /** Three voters, two of them with the leader: a majority needs no other zone. */
-  const NEAR = storyOf('fr-2-2-1', { commands: [], beats: [], untilUs: 8 * S });
+  const NEAR = loadedUntil({ ...CALM, untilUs: 2 * S }, 1.5 * S);
   const cluster = {
     ...NEAR.cluster,
     stores: [{ az: 'az-1' }, { az: 'az-1' }, { az: 'az-2' }],

@@ -15,6 +15,19 @@ export function storyOf(id: string, changes: Partial<ScenarioDoc> = {}): Scenari
   return { ...must(libraryDoc(id), `story ${id}`), ...changes };
 }
 
+/** With threads that think so many times as long: most events of a run are those of its load. Tests only. */
+export function lighter(scenario: ScenarioDoc, times: number): ScenarioDoc {
+  const workload = scenario.workload.map((load) =>
+    'thinkUs' in load ? { ...load, thinkUs: times * load.thinkUs } : load,
+  );
+  return { ...scenario, workload };
+}
+
+/** With a load that ends at `endAtUs`. Tests only. */
+export function loadedUntil(scenario: ScenarioDoc, endAtUs: number): ScenarioDoc {
+  return { ...scenario, workload: scenario.workload.map((load) => ({ ...load, endAtUs })) };
+}
+
 /** An engine at the beginning of a run; throws what is wrong with the document. Tests only. */
 export function engineOf(scenario: ScenarioDoc, history = true): Engine {
   const built = createEngine(scenario, { history });

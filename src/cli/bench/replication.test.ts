@@ -3,14 +3,14 @@ import { engineOf } from '../../engine/testing.ts';
 import type { Report } from '../../model/report.ts';
 import { compareModes, expectedSaving, placementScenario, PLACEMENTS } from './replication.ts';
 
-/** A second of writes after the election. */
+/** Some 350 writes after the election. */
 function reportOf(...args: Parameters<typeof placementScenario>): Report {
   const scenario = placementScenario(...args);
   const workload = scenario.workload.map((each) =>
-    each.kind === 'mixed' ? { ...each, endAtUs: each.startAtUs + 1_000_000 } : each,
+    each.kind === 'mixed' ? { ...each, endAtUs: each.startAtUs + 600_000 } : each,
   );
-  const engine = engineOf({ ...scenario, workload, untilUs: 3_000_000 }, false);
-  engine.advance(3_000_000);
+  const engine = engineOf({ ...scenario, workload, untilUs: 2_300_000 }, false);
+  engine.advance(2_300_000);
   return engine.report();
 }
 
