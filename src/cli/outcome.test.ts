@@ -4,15 +4,17 @@ import type { SweepReport } from '../headless/sweep-report.ts';
 import type { HuntReport } from './hunt/report.ts';
 import { cli } from './testing.ts';
 
-const BARE = ['first-light', '--set', 'commands=[]', '--until', '15s'];
-const CUT = 'at=5s fault id=f fault=cut-link from=client-1 to=store-2';
+const BARE = ['first-light', '--set', 'commands=[]', '--until', '4s'];
+const CUT = 'at=1s fault id=f fault=cut-link from=client-1 to=store-2';
 const real = (...argv: string[]) => cli(argv, { real: true });
 const lastLines = (text: string, count = 1) => text.trimEnd().split('\n').slice(-count).join('\n');
 const firstLine = (text: string) => text.split('\n')[0];
 
 describe('run', () => {
   test('ends with safety, service, delivery and the result', async () => {
-    const { code, out } = await real('run', ...BARE, '--do', CUT);
+    const words = ['first-light', '--set', 'commands=[]', '--until', '15s'];
+    const cut = 'at=5s fault id=f fault=cut-link from=client-1 to=store-2';
+    const { code, out } = await real('run', ...words, '--do', cut);
     expect([code, lastLines(out, 7)]).toEqual([
       0,
       [
@@ -29,7 +31,11 @@ describe('run', () => {
 
   test.each([
     [BARE, 0, 'ok: 28 checks held, every write was answered, cf-1 follows'],
-    [[...BARE, '--do', CUT], 1, 'degraded: no guarantee was broken, but 4 writes still wait'],
+    [
+      [...BARE, '--do', CUT],
+      1,
+      'degraded: no guarantee was broken, but 3 writes still wait, and 1 thread is stuck',
+    ],
     [['rawkv-case-1', '--until', '1s'], 1, 'not judged: the run did not come to rest before its end'],
   ])('--strict %j exits with %i', async (words, code, last) => {
     const strict = await real('run', ...words, '--strict');
@@ -60,7 +66,7 @@ describe('compare', () => {
     const { code, out } = await real(...words, '--strict');
     expect([code, firstLine(out)]).toEqual([
       1,
-      'b is worse in 3 of 3 pairs of runs: 9.9 s without service, not 0 s',
+      'b is worse in 3 of 3 pairs of runs: 3.0 s without service, not 0 s',
     ]);
     const report = JSON.parse((await real(...words, '--json')).out) as CompareReport;
     expect([Object.keys(report.a), report.effects.map(({ figure }) => figure)]).toEqual([
@@ -75,7 +81,7 @@ describe('compare', () => {
   });
 
   test('does not call chance a difference, nor two outages well', async () => {
-    const reroll = ['--a', '', '--b', "--do 'at=8s reroll salt=1'"];
+    const reroll = ['--a', '', '--b', "--do 'at=2s reroll salt=1'"];
     expect(firstLine((await real('compare', ...BARE, ...reroll)).out)).toMatch(
       /^no difference beyond chance in service, .* cross-zone traffic$/,
     );
@@ -86,7 +92,7 @@ describe('compare', () => {
 
   test.each([
     [
-      ['fr-vs-leader', '--until', '4s', '--a', '--set config.replication.mode=leader', '--b', ''],
+      ['fr-vs-leader', '--until', '1.5s', '--a', '--set config.replication.mode=leader', '--b', ''],
       /^b is better .* bytes between zones for each write/,
     ],
     [

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { storyOf } from '../testing.ts';
+import { lighter, storyOf } from '../testing.ts';
 import { bare, deliveryOf, played, sentencesOf } from './testing.ts';
 
 test('ordinary lag under load is no warning', () => {
@@ -25,7 +25,7 @@ test('a changefeed without captures is behind, and has the lag of the report', (
 });
 
 test('before its first checkpoint a changefeed lags by its age', () => {
-  const { outcome } = played(bare('txn-bank', 8), ['0.1s kill process=capture-a']).report();
+  const { outcome } = played(lighter(bare('txn-bank', 8), 10), ['0.1s kill process=capture-a']).report();
   expect(deliveryOf(outcome, 'cf-1')).toMatchObject({ state: 'behind', starting: true, lacking: null });
   expect(deliveryOf(outcome, 'cf-1').lagMs).toBeGreaterThan(5_000);
 });
@@ -46,7 +46,7 @@ test('one that has failed says since when and why', () => {
 
 test('one that restarts for ever says since when and why', () => {
   const { outcome } = played(
-    bare('sql-sink', 135),
+    lighter(bare('sql-sink', 135), 5),
     ['2s kill process=mysql-1'],
     ['workload[0].endAtUs=3s'],
   ).report();
@@ -78,7 +78,7 @@ test('skipped changes are lost', () => {
     '2s pauseChangefeed changefeed=cf-1',
     '3s resumeChangefeed changefeed=cf-1 overwriteCheckpointTs=now',
   ];
-  const { outcome } = played(bare('sql-sink', 10), script).report();
+  const { outcome } = played(lighter(bare('sql-sink', 10), 5), script).report();
   expect(outcome.result).toBe('degraded');
   expect(deliveryOf(outcome, 'cf-1').lost).toBeGreaterThan(0);
 });

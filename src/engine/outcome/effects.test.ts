@@ -2,12 +2,11 @@ import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { effectsBetween } from '../index.ts';
-import { engineAt, storyOf } from '../testing.ts';
+import { engineAt, lighter, storyOf } from '../testing.ts';
 import { bare, changed, played } from './testing.ts';
 
 /** What the page finds for a click. */
-function click(story: string, line: string) {
-  const without = storyOf(story);
+function click(without: ScenarioDoc, line: string) {
   const scenario = changed(without, [line]);
   const index = scenario.commands.findIndex(
     (command, i) => JSON.stringify(command) !== JSON.stringify(without.commands[i]),
@@ -22,14 +21,14 @@ function click(story: string, line: string) {
 
 describe('a click', () => {
   test('is not blamed for chance during an election @full', () => {
-    const salts = [1, 2, 3, 4].map((salt) => click('first-light', `55.9s reroll salt=${salt}`));
+    const salts = [1, 2, 3, 4].map((salt) => click(storyOf('first-light'), `55.9s reroll salt=${salt}`));
     expect(salts.map(({ effects }) => effects)).toEqual([[], [], [], []]);
     expect(salts.some(({ pair }) => pair.with.waitedWrites !== pair.without.waitedWrites)).toBe(true);
   });
 
   test('costs latency although no write waits', () => {
     const { effects } = click(
-      'first-light',
+      storyOf('first-light'),
       '3s fault id=z fault=slow-link from=client-1 to=store-2 addUs=10ms',
     );
     expect(effects).toEqual([
@@ -38,19 +37,19 @@ describe('a click', () => {
   });
 
   test('shifts the latency of the Region that it names, beside a retry', () => {
-    const { effects, pair } = click('first-light', '2.3s transferLeader region=6 store=1');
+    const { effects, pair } = click(storyOf('first-light'), '2.3s transferLeader region=6 store=1');
     expect(effects).toMatchObject([{ figure: 'latency', subject: 'region:6' }]);
     expect(effects?.every(({ a, b }) => b < a)).toBe(true);
     expect(pair.retries).toHaveLength(1);
   });
 
   test('costs lag before the first checkpoint', () => {
-    const { effects } = click('txn-bank', '1.2s kill process=capture-a');
+    const { effects } = click(lighter(storyOf('txn-bank'), 20), '1.2s kill process=capture-a');
     expect(effects?.map(({ figure, a, b }) => [figure, b > a])).toEqual([['lag', true]]);
   });
 
   test('that pauses PD stops the writes, and does not bring the lag down', () => {
-    const { effects } = click('dr-redo', '1.5s pause process=pd-1');
+    const { effects } = click(storyOf('dr-redo'), '1.5s pause process=pd-1');
     expect(effects?.[0]?.figure).toBe('withoutService');
     expect(effects?.filter(({ a, b }) => b < a)).toEqual([]);
   });
@@ -63,12 +62,13 @@ describe('two variants', () => {
     if (!effects.ok) throw new Error(effects.error);
     return effects.value;
   };
-  const calm = bare('first-light', 15);
 
   test('a cut link is worse, although its percentiles are better', () => {
-    const cut = changed(calm, ['5s fault id=f fault=cut-link from=client-1 to=store-2']);
+    const calm = bare('first-light', 4);
+    const cut = changed(calm, ['1s fault id=f fault=cut-link from=client-1 to=store-2']);
+    // The gap begins with the first write that needs the link, and lasts to the end.
     expect(between(calm, cut)).toEqual([
-      { figure: 'withoutService', subject: null, a: 0, b: expect.closeTo(9_919, -1) },
+      { figure: 'withoutService', subject: null, a: 0, b: expect.closeTo(2_954, -1) },
     ]);
     expect(between(cut, calm)).toMatchObject([{ figure: 'withoutService', b: 0 }]);
   });
@@ -82,6 +82,7 @@ describe('two variants', () => {
   });
 
   test('the same scenario, and another seed, make no difference @full', () => {
+    const calm = bare('first-light', 15);
     expect([between(calm, calm), between(calm, { ...calm, seed: 99 })]).toEqual([[], []]);
   });
 

@@ -4,7 +4,7 @@ import { US_PER_S } from '../../model/time.ts';
 import { span } from '../../model/words/amounts.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { engineOf } from '../testing.ts';
+import { engineOf, lighter } from '../testing.ts';
 import { bare, changed, deliveryOf, played } from './testing.ts';
 
 /** The outcome does not take a part's word, or its silence, for its health. */
@@ -55,14 +55,14 @@ describe('a target that is gone', () => {
   ])('never follows again once it is behind: %s, %s', (target, load, sink) => {
     const rng = Rng.fromSeed(1).fork(`${target} ${load}`);
     const scenario = scenarioOf(
-      '120s',
+      '75s',
       { ...STANDBY, changefeeds: [{ id: 'cf-1', ...sink }] },
       load === 'raw' ? HOT_KEYS : BANK,
     );
     for (const how of ['kill', 'pause']) {
       const script = [
-        `${rng.between(5, 20)}s ${how} process=${target}`,
-        `${rng.between(55, 80)}s kill process=capture-a`,
+        `${rng.between(3, 8)}s ${how} process=${target}`,
+        `${rng.between(50, 55)}s kill process=capture-a`,
       ];
       const engine = engineOf(changed(scenario, script), false);
       const states: string[] = [];
@@ -78,10 +78,11 @@ describe('a target that is gone', () => {
 
 test('a topic that refuses every watermark degrades the run, until it takes one', () => {
   const refuse = '2s fault id=f fault=target-error process=kafka-1 on=metadata';
-  const { outcome, warnings } = played(bare('mq-consumer', 6), [refuse]).report();
+  const { outcome, warnings } = played(lighter(bare('mq-consumer', 6), 5), [refuse]).report();
   expect(outcome.result).toBe('degraded');
   expect(warnings.join()).toContain('refuses its watermarks: TOPIC_AUTHORIZATION_FAILED');
-  expect(played(bare('mq-consumer', 10), [refuse, '4s heal id=f']).report().outcome.result).toBe('ok');
+  const healed = played(lighter(bare('mq-consumer', 10), 5), [refuse, '4s heal id=f']);
+  expect(healed.report().outcome.result).toBe('ok');
 });
 
 test.each([
@@ -103,7 +104,8 @@ test.each([
 });
 
 test('a changefeed that has finished lacks nothing that came later', () => {
-  const { outcome } = played(bare('mq-consumer', 6), [], ['cluster.changefeeds[0].targetTs=2.85s']).report();
+  const scenario = lighter(bare('mq-consumer', 6), 5);
+  const { outcome } = played(scenario, [], ['cluster.changefeeds[0].targetTs=2.85s']).report();
   expect(deliveryOf(outcome, 'cf-1')).toMatchObject({ state: 'finished', lacking: 0 });
 });
 
@@ -161,9 +163,9 @@ test('barriers that are stuck count with their age', () => {
 
 test.each([
   ['contended', [], ['workload[0].thinkUs=50ms']],
-  ['far from PD', ['5s fault id=f fault=slow-link from=pd-1 to=az:az-2 addUs=50ms'], []],
+  ['far from PD', ['2s fault id=f fault=slow-link from=pd-1 to=az:az-2 addUs=50ms'], []],
 ])('writes that are %s are slow, and have service', (_, script, set) => {
-  const scenario = scenarioOf('30s', { splitKeys: ['t1_r10', 't1_r20'], clientAz: 'az-2' }, BANK);
+  const scenario = scenarioOf('10s', { splitKeys: ['t1_r10', 't1_r20'], clientAz: 'az-2' }, BANK);
   const { service } = played(scenario, script, set).report().outcome;
   expect(service).toMatchObject({ withoutServiceMs: 0, gaps: [] });
   expect(service.slow).toBeGreaterThan(0);

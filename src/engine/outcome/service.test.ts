@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parseScenario } from '../../scenario/document/parse.ts';
-import { engineOf, storyOf } from '../testing.ts';
+import { engineOf, lighter, storyOf } from '../testing.ts';
 import { ALL_KEYS, Gaps } from './gaps.ts';
 import { bare, changed, played, sentencesOf } from './testing.ts';
 
@@ -64,7 +64,7 @@ test('a merged Region has no gap, although a store that is cut off still holds i
 });
 
 test('a gap that is over is told, and leaves the result ok', () => {
-  const outcome = outcomeOf(bare('first-light', 15), ['3s kill process=store-1']);
+  const outcome = outcomeOf(bare('first-light', 7), ['3s kill process=store-1']);
   expect(outcome.result).toBe('ok');
   expect(sentencesOf(outcome)).toMatch(
     /^Regions 1 and 4 had no service for up to 1\.\d s\. All \d+ writes were answered in the end/,
@@ -87,12 +87,12 @@ test('a transaction that waits for its start ts waits for all keys, in the journ
 
 test('an abort by a conflict is an answer, and transactions have reads', () => {
   const engine = engineOf(
-    changed(bare('txn-bank', 4), [], ['workload.accounts=2', 'workload.thinkUs=1ms']),
+    changed(bare('txn-bank', 1.5), [], ['workload.accounts=2', 'workload.thinkUs=1ms']),
     false,
   );
   let aborted = 0;
   engine.onRecord = ({ event }) => (aborted += event.kind === 'txn.aborted' ? 1 : 0);
-  engine.advance(4_000_000);
+  engine.advance(1_500_000);
   const { outcome, latency } = engine.report();
   expect(aborted).toBeGreaterThan(10);
   expect(outcome.service.failed).toBe(0);
@@ -120,8 +120,8 @@ test('a disaster is a gap until the application is served downstream', () => {
 
 describe('no way of stopping the system reads as ok', () => {
   test.each([
-    ['first-light', ['3s kill process=client-1'], 'A client has been stopped for 9.0 s'],
-    ['first-light', ['3s pause process=client-1'], 'A client has been stopped for 9.0 s'],
+    ['first-light', ['3s kill process=client-1'], 'A client has been stopped for 6.0 s'],
+    ['first-light', ['3s pause process=client-1'], 'A client has been stopped for 6.0 s'],
     ['txn-bank', ['1s kill process=pd-1'], 'No write has been answered'],
     ['txn-bank', ['1s fault id=f fault=cut-link from=client-1 to=pd-1'], 'No write has been answered'],
     ['first-light', ['3s fault id=f fault=stall-lane process=store-1 lane=apply'], 'no service'],
@@ -138,13 +138,13 @@ describe('no way of stopping the system reads as ok', () => {
     ['ckpt-whole-way', ['3s pause process=mv-compute-1'], 'although their changefeed follows'],
     ['ckpt-whole-way', ['3s removeChangefeed changefeed=cf-1'], 'views have stopped'],
   ])('%s, %j', (story, script, words) => {
-    const outcome = outcomeOf(bare(story, 12), script);
+    const outcome = outcomeOf(lighter(bare(story, 9), 3), script);
     expect([outcome.result, sentencesOf(outcome)]).toEqual(['degraded', expect.stringContaining(words)]);
   });
 
   test('threads that only read', () => {
     const outcome = outcomeOf(
-      bare('first-light', 12),
+      bare('first-light', 9),
       ['3s fault id=f fault=cut-link from=client-1 to=store-2'],
       ['workload.deletePercent=0', 'workload.readPercent=100'],
     );
