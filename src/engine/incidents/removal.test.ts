@@ -48,8 +48,8 @@ describe('a removed changefeed owes nothing', () => {
 });
 
 describe('a changefeed that is made again under its name is a new one', () => {
-  test.each(['4s', '4.1s', '4.2s'])('at %s it writes to its own topic alone', (at) => {
-    const run = play('mq-consumer', 7, [`4s ${REMOVE}`, `${at} ${CREATE} ${OTHER_TOPIC}`]);
+  test.each(['2s', '2.1s', '2.2s'])('at %s it writes to its own topic alone', (at) => {
+    const run = play('mq-consumer', 4, [`2s ${REMOVE}`, `${at} ${CREATE} ${OTHER_TOPIC}`]);
     const createdAt = run.all('changefeed.state-changed').at(-1)?.at ?? 0;
     const topics = run.all('queue.appended').flatMap((each) => (each.at > createdAt ? [each.topic] : []));
     expect(states(run)).toEqual(['normal', 'removed', 'normal']);

@@ -7,31 +7,37 @@ import { replay, THREE_PDS } from './testing.ts';
 const STORE_RETRY_S = 10 + 2;
 const PD_RETRY_S = 3 + 3;
 
+/** When a server is lost. The cluster is calm by then. */
+const LOST_S = 3;
+
 const LOSSES = {
-  kill: (process: string) => [`10s kill process=${process}`],
-  pause: (process: string) => [`10s pause process=${process}`],
+  kill: (process: string) => [`${LOST_S}s kill process=${process}`],
+  pause: (process: string) => [`${LOST_S}s pause process=${process}`],
   'cut off': (process: string) =>
-    [1, 2, 3].map((n) => `10s fault id=f${n} fault=cut-link from=${process} to=az:az-${n}`),
+    [1, 2, 3].map((n) => `${LOST_S}s fault id=f${n} fault=cut-link from=${process} to=az:az-${n}`),
 };
 
 /** Few threads over many Regions, so that each timeout holds up a large share of the load. */
 function lose(script: readonly string[], regions: number) {
   const splitKeys = Array.from({ length: regions - 1 }, (_, i) => `t1_r${(i + 1) * (150 / regions)}`);
   const run = replay({
-    seconds: 70,
+    seconds: LOST_S + 45,
     realClocks: true,
     cluster: { ...THREE_PDS, clientAz: 'az-2', splitKeys },
     workload: [{ kind: 'bank', id: 'bank', threads: 2, accounts: 150, thinkUs: '300ms', sumPercent: 0 }],
     script,
   });
-  const slow = run.all('txn.committed', 10).filter(({ latencyUs }) => latencyUs > 1_000_000);
+  const slow = run.all('txn.committed', LOST_S).filter(({ latencyUs }) => latencyUs > 1_000_000);
   const troubles = [
     ...slow,
     ...run.all('client.retried').filter(({ error }) => error[0] === 'failure.timed-out'),
   ];
   expect(run.report.outcome.safety.violated).toEqual([]);
-  expect(run.all('txn.committed', 60).length).toBeGreaterThan(40);
-  return { ...run, backAt: Math.max(run.first('txn.committed', 15).s, ...troubles.map(({ s }) => s)) };
+  expect(run.all('txn.committed', LOST_S + 35).length).toBeGreaterThan(40);
+  return {
+    ...run,
+    backAt: Math.max(run.first('txn.committed', LOST_S + 5).s, ...troubles.map(({ s }) => s)),
+  };
 }
 
 describe.each([6, 150])(
@@ -39,14 +45,14 @@ describe.each([6, 150])(
   (regions) => {
     test.each(Object.entries(LOSSES))('%s a store', (_, loss) => {
       const { backAt, leaders } = lose(loss('store-1'), regions);
-      expect(leaders(10).length).toBeGreaterThanOrEqual(regions / 3);
-      expect(backAt).toBeLessThan((leaders(10).at(-1)?.s ?? 0) + STORE_RETRY_S);
+      expect(leaders(LOST_S).length).toBeGreaterThanOrEqual(regions / 3);
+      expect(backAt).toBeLessThan((leaders(LOST_S).at(-1)?.s ?? 0) + STORE_RETRY_S);
     });
 
     test.each(Object.entries(LOSSES))('%s PD’s leader', (_, loss) => {
       const { backAt, first } = lose(loss('pd-1'), regions);
       expect(first('pd.elected').pd).toBe('pd-1');
-      expect(backAt).toBeLessThan(first('pd.elected', 10).s + PD_RETRY_S);
+      expect(backAt).toBeLessThan(first('pd.elected', LOST_S).s + PD_RETRY_S);
     });
   },
 );
@@ -54,17 +60,17 @@ describe.each([6, 150])(
 test('a silent store is used again once it answers', () => {
   const script = [
     ...LOSSES.pause('store-1'),
-    '40s resume process=store-1',
-    '50s transferLeader region=1 store=1',
+    '28s resume process=store-1',
+    '35s transferLeader region=1 store=1',
   ];
   const { backAt, all } = lose(script, 6);
-  expect(backAt).toBeLessThan(45);
-  expect(all('txn.prewrite-proposed', 51).filter(({ store }) => store === 1).length).toBeGreaterThan(5);
+  expect(backAt).toBeLessThan(33);
+  expect(all('txn.prewrite-proposed', 36).filter(({ store }) => store === 1).length).toBeGreaterThan(5);
 });
 
 test('a changefeed gets past a frozen store', () => {
   const { report } = replay({
-    seconds: 60,
+    seconds: LOST_S + 50,
     realClocks: true,
     cluster: { captures: [{ az: 'az-2' }], changefeeds: [{ id: 'cf-1', sink: 'blackhole://' }] },
     workload: [{ kind: 'bank', id: 'bank', threads: 1, thinkUs: '1s' }],
@@ -78,7 +84,7 @@ test.each(['kill', 'pause'] as const)(
   'after a %s of PD’s leader, commits may come before the stores have found the next',
   (how) => {
     const { report } = replay({
-      seconds: 35,
+      seconds: LOST_S + 25,
       realClocks: true,
       cluster: {
         ...THREE_PDS,

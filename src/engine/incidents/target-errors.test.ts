@@ -67,7 +67,7 @@ describe.each([
       '3s ddl op=addColumn table=journal column=fee default=0',
       '5s heal id=f',
     ];
-    const { all, first, end } = played(sink, 16, script);
+    const { all, first, end } = played(sink, 11, script);
     expect(first('target.refused').error).toBe(nameOfError(error, kind));
     const taken = (['sql.committed', 'queue.appended', 'storage.put', 'ddl.applied'] as const).flatMap(
       (each) => all(each, 2.1, 5).map(({ s }) => s),

@@ -97,7 +97,9 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
     const [changefeed] = story.cluster.changefeeds;
     const cluster = { ...story.cluster, changefeeds: [{ ...must(changefeed, 'changefeed'), sink }] };
     const commands = story.commands.filter((command) => command.do !== 'fault');
-    const engine = engineOf({ ...story, cluster, commands }, false);
+    // The load begins before the span moves, and ends after its capture has died.
+    const workload = story.workload.map((spec) => ({ ...spec, startAtUs: 2 * S, endAtUs: 7 * S }));
+    const engine = engineOf({ ...story, cluster, workload, commands }, false);
     engine.advance(30 * S);
     expect(engine.drained).toBe(true);
     const [file] = engine.written();

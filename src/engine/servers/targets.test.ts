@@ -2,31 +2,36 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
-import { engineOf, storyOf } from '../testing.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { engineOf, lighter, loadedUntil, storyOf } from '../testing.ts';
 
 const S = 1_000_000;
 
 type Engine = ReturnType<typeof engineOf>;
 
-function drained(id: string): Engine {
-  const engine = engineOf(storyOf(id), false);
+function drained(scenario: ScenarioDoc): Engine {
+  const engine = engineOf(scenario, false);
   engine.advance(40 * S);
   expect(engine.drained).toBe(true);
   expect(engine.violations).toEqual([]);
   return engine;
 }
 
+let consumed: Engine | undefined;
+/** One run for the tests that only read its end. */
+const consumer = () => (consumed ??= drained(storyOf('mq-consumer')));
+
 const targetOf = (engine: Engine) => must(engine.frame().targets[0], 'target');
 
 test('a reader rebuilds every account, also when a capture dies and messages come twice', () => {
-  const { parts, reader } = targetOf(drained('mq-consumer'));
+  const { parts, reader } = targetOf(consumer());
   expect(parts).toHaveLength(3);
   expect(reader).toMatchObject({ rows: 10, backwards: 0 });
   expect(reader?.repeated).toBeGreaterThan(0);
 });
 
 test('at each watermark a topic has one moment of the bank, whatever was sent twice', () => {
-  const partitions = drained('mq-consumer')
+  const partitions = consumer()
     .written()
     .map(({ text }) => text.trimEnd().split('\n'));
   expect(partitions).toHaveLength(3);
@@ -52,7 +57,7 @@ test('at each watermark a topic has one moment of the bank, whatever was sent tw
 });
 
 test('each changefeed is compared by itself, also where two write to one server', () => {
-  const engine = engineOf(storyOf('many-changefeeds'), false);
+  const engine = engineOf(lighter(storyOf('many-changefeeds'), 5), false);
   const rows = () => engine.frame().targets.map(({ changefeed, difference }) => [changefeed, difference]);
   engine.advance(4 * S);
   const lacking = engine.frame().targets.filter((row) => (row.difference?.missing ?? 0) > 0);
@@ -69,7 +74,7 @@ test('each changefeed is compared by itself, also where two write to one server'
 });
 
 test('spread by commit ts, versions of an account come in another order than they were made', () => {
-  const { reader } = targetOf(drained('mq-order-lost'));
+  const { reader } = targetOf(drained(loadedUntil(storyOf('mq-order-lost'), 3 * S)));
   expect(reader?.rows).toBe(10);
   expect(reader?.backwards).toBeGreaterThan(0);
 });
@@ -91,7 +96,7 @@ test('a reader leaves alone what another changefeed writes to its topic in anoth
 });
 
 test('a new writer goes on with the next file, and none is overwritten', () => {
-  const engine = engineOf(storyOf('storage-sink'), false);
+  const engine = engineOf(lighter(storyOf('storage-sink'), 5), false);
   const puts: string[] = [];
   engine.onRecord = ({ event }) => {
     if (event.kind === 'storage.put' && event.keys.length > 0) puts.push(event.path);
@@ -132,7 +137,10 @@ test('the sum in a database is off from when a new writer begins until it has pa
 test('a database that commits and cannot say so has the rows already: the changefeed starts over and replaces them', () => {
   const story = storyOf('sql-sink', { commands: [], untilUs: 60 * S });
   const [bank] = story.workload;
-  const engine = engineOf({ ...story, workload: [{ ...must(bank, 'bank'), startAtUs: 2 * S }] }, false);
+  const engine = engineOf(
+    { ...story, workload: [{ ...must(bank, 'bank'), startAtUs: 2 * S, endAtUs: 7 * S }] },
+    false,
+  );
   const reasons: string[] = [];
   let writer = '';
   engine.onRecord = ({ event }) => {
@@ -166,7 +174,7 @@ test('a queue that is away makes the changefeed warn, and nothing is lost', () =
       { at: 9 * S, do: 'restart', process: 'kafka-1' },
     ],
   });
-  const engine = engineOf({ ...scenario, untilUs: 14 * S, stopWhenDrained: false }, false);
+  const engine = engineOf({ ...lighter(scenario, 5), untilUs: 14 * S, stopWhenDrained: false }, false);
   const states: string[] = [];
   engine.onRecord = ({ event }) => {
     if (event.kind === 'changefeed.state-changed') states.push(event.state);
@@ -185,7 +193,7 @@ test('a second cluster that is away for long makes the changefeed say so, and wa
       { at: 55 * S, do: 'restart', process: 'r-store-101' },
     ],
   });
-  const engine = engineOf({ ...story, untilUs: 90 * S, stopWhenDrained: false }, false);
+  const engine = engineOf({ ...loadedUntil(story, 3 * S), untilUs: 90 * S, stopWhenDrained: false }, false);
   const states: (readonly [number, string])[] = [];
   engine.onRecord = ({ at, event }) => {
     if (event.kind === 'changefeed.state-changed') states.push([Math.round(at / S), event.state]);
