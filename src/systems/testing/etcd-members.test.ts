@@ -144,10 +144,15 @@ describe('three members of etcd', () => {
       // A request of a client of another member is on its way to the leader, or has just arrived.
       group.run(1_000 + seed * 600);
       world.external(() => world.kill(leader));
-      group.run(4_000_000);
-      for (const user of users) expect(user.longestWaitUs).toBeLessThanOrEqual(TIMEOUT_US);
-      for (const user of users) user.asks = false;
-      group.run(2_000_000);
+      const killedAt = world.now;
+      group.run(TIMEOUT_US + ELECTION_US);
+      for (const user of users) {
+        expect(user.longestWaitUs).toBeLessThanOrEqual(TIMEOUT_US);
+        // A wait counts only once it is over, so each must have been served again.
+        expect(user.told.at(-1)?.answeredAt).toBeGreaterThan(killedAt + TIMEOUT_US);
+        user.asks = false;
+      }
+      group.run(500_000);
       judge(group);
     }
   });
