@@ -53,15 +53,21 @@ test('hunt takes the rule of its link', async () => {
 
 test('layouts runs those of the page’s link, under its load', async () => {
   const { out } = await cli(
-    ['layouts', 'http://localhost:4173/#/layouts?of=three-zones,standby&load=raw).', ...ONE_CELL],
+    ['layouts', 'http://localhost:4173/#/layouts?of=three-zones,two-cities-2-1&load=raw).', ...ONE_CELL],
     { real: true },
   );
-  expect(JSON.parse(out)).toMatchObject({ load: 'raw', layouts: [{ id: 'three-zones' }, { id: 'standby' }] });
+  expect(JSON.parse(out)).toMatchObject({
+    load: 'raw',
+    layouts: [{ id: 'three-zones' }, { id: 'two-cities-2-1' }],
+  });
   expect((await cli(['layouts', '#/layouts', 'standby'])).err).toContain('at most 4 layouts, got 5');
 });
 
 test('the link of a cell opens, however long the layout’s names are', async () => {
-  const files = { 'long.json': JSON.stringify({ v: 1, id: 'i'.repeat(128), title: 't'.repeat(125) }) };
+  const cluster = { azs: [{ id: 'az-1', name: 'Hall' }], stores: [{ az: 'az-1' }], replicas: 1 };
+  const files = {
+    'long.json': JSON.stringify({ v: 1, id: 'i'.repeat(128), title: 't'.repeat(125), cluster }),
+  };
   const report: LayoutsReport = JSON.parse(
     (await cli(['layouts', 'long.json', ...ONE_CELL], { files, real: true })).out,
   );

@@ -7,11 +7,13 @@ import { click } from './free-play.ts';
 import { createEngine } from './index.ts';
 import type { Engine } from './index.ts';
 import { changed } from './outcome/testing.ts';
-import { storyOf } from './testing.ts';
+import { lighter, storyOf } from './testing.ts';
 
 const CONTINUE: Action = { do: 'continueRun' };
 const ALONE = { keeps: 'nothing', continues: 'always' } as const;
 const DRAINS = changed(storyOf('full-hands', { commands: [] }), [], ['workload[0].endAtUs=1s', 'untilUs=6s']);
+/** It still answers more than 50 writes in the two seconds that a run goes on for at least. */
+const LIGHT = lighter(DRAINS, 3);
 
 function openAt(scenario: ScenarioDoc, at: number, history = true): Engine {
   const built = createEngine(scenario, { history, isOpenEnded: true });
@@ -24,10 +26,10 @@ const answered = (engine: Engine) => engine.frame().outcome.service.answered;
 const scriptOf = ({ doc }: Engine) => doc.commands.map((command) => `${command.at / US_PER_S} ${command.do}`);
 
 describe.each([
-  ['stopped when it drained', DRAINS, Infinity],
-  ['drained long before its end', { ...DRAINS, stopWhenDrained: false }, Infinity],
-  ['was kept from draining by its script', changed(DRAINS, ['5s get key=a']), 4 * US_PER_S],
-  ['is under load', DRAINS, US_PER_S / 2],
+  ['stopped when it drained', LIGHT, Infinity],
+  ['drained long before its end', { ...LIGHT, stopWhenDrained: false }, Infinity],
+  ['was kept from draining by its script', changed(LIGHT, ['5s get key=a']), 4 * US_PER_S],
+  ['is under load', LIGHT, US_PER_S / 2],
   ['has no load', storyOf('hlc-split'), Infinity],
 ])('a run that %s', (_, scenario, clickAt) => {
   test.each([true, false])('goes on under load, with the same past in a replay (history: %s)', (history) => {

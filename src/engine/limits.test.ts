@@ -31,6 +31,7 @@ const CASES: readonly Case[] = [
       'cdc.scan-chunk',
     ],
     story: 'txn-bank',
+    set: ['workload.endAtUs=4500ms', 'workload.threads=3'],
   },
   {
     limits: [

@@ -37,11 +37,12 @@ describe('other commands for the same run', () => {
     for (const commands of lists) {
       expect(engine.rewrite(commands)).toEqual({ ok: true, value: null });
       expect(engine.doc.commands).toEqual(commands);
+      const fingerprint = straight(commands, 4 * S);
       engine.seek(4 * S);
-      expect(engine.fingerprint).toBe(straight(commands, 4 * S));
+      expect(engine.fingerprint).toBe(fingerprint);
       engine.seek(S);
       engine.seek(4 * S);
-      expect(engine.fingerprint).toBe(straight(commands, 4 * S));
+      expect(engine.fingerprint).toBe(fingerprint);
     }
   });
 

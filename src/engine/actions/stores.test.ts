@@ -4,10 +4,15 @@ import type { TraceEvent } from '../../model/trace.ts';
 import { english } from '../../model/words/index.ts';
 import { put } from '../../model/words/statement.ts';
 import type { Engine } from '../api.ts';
+import { changed } from '../outcome/testing.ts';
 import { engineAt, engineOf, storyOf } from '../testing.ts';
 
 const S = 1_000_000;
-const STORY = { ...storyOf('ycsb-a'), untilUs: 30 * S };
+const STORY = changed(
+  storyOf('ycsb-a', { untilUs: 30 * S }),
+  [],
+  ['workload.records=100', 'workload.targetOpsPerS=100'],
+);
 
 function after(until: number, ...actions: readonly (readonly [number, Action])[]): [Engine, TraceEvent[]] {
   const engine = engineOf(STORY);

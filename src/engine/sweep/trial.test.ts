@@ -58,10 +58,10 @@ describe('a trial under the nemesis', () => {
   });
 
   test('a failure replays from its document, and shrinks to what it takes', () => {
-    // Fails early: each attempt to shrink it is a short run.
-    let seed = 1;
+    // This seed fails within two seconds, so each attempt to shrink it is a short run.
+    let seed = 5;
     let trial = trialOf(scenarioOf(seed, ['R-SORT']), true);
-    while ((trial.failure === null || trial.commands < 2) && seed < 8)
+    while ((trial.failure === null || trial.commands < 2) && seed < 12)
       trial = trialOf(scenarioOf(++seed, ['R-SORT']), true);
     const failure = must(trial.failure, 'a failing seed');
     const scenario = must(trial.scenario, 'its document');
