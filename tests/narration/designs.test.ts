@@ -36,7 +36,7 @@ function atEnd(design: DesignId): Compared {
   return compared;
 }
 
-test.each<[DesignId, RegExp]>([
+const RESULTS: readonly [DesignId, RegExp][] = [
   [
     'rawkv-cdc',
     /^With CDC, .* without, .* meets the goal of under 10\s%\. .*CPU costs are assumed.* 16\.5\s%/,
@@ -51,10 +51,14 @@ test.each<[DesignId, RegExp]>([
     'follower-replication',
     /^With agents, 2\.\d kB .* from the leader alone, [45]\.\d kB\. That saves 4\d\s%\.$/,
   ],
-])('%s ends with its result beside the baseline @full', (design, words) => {
-  expect(designOf(openerOf(design))).toBe(design);
-  expect(designResult(atEnd(design))).toMatch(words);
-});
+];
+
+// Without `TEST_ALL=1`, only the design whose runs other tests of this file need anyway.
+for (const [design, words] of RESULTS)
+  test(`${design} ends with its result beside the baseline${design === 'partial-checkpoints' ? '' : ' @full'}`, () => {
+    expect(designOf(openerOf(design))).toBe(design);
+    expect(designResult(atEnd(design))).toMatch(words);
+  });
 
 test('TiCDC’s baseline has no stopped process and no fault, but the added capture', () => {
   const actions = [
