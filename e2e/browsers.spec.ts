@@ -97,23 +97,20 @@ for (const browser of BROWSERS)
       !browser.installed && process.env['NEEDS_PROGRAMS'] === undefined,
       `${browser.name} is not installed (Debian: ${browser.packages})`,
     );
-    const inTab = base.extend<{ blankTab: Tab; tab: Tab }>({
-      blankTab: async ({ browserName: _ }, provide, testInfo) => {
+    const inTab = base.extend<{ tab: Tab }>({
+      tab: async ({ baseURL }, provide, testInfo) => {
         const tab = await browser.open(testInfo.outputPath('home'));
         try {
+          await visit(tab, baseURL ?? '');
           await provide(tab);
         } finally {
           await tab.close();
         }
       },
-      tab: async ({ blankTab, baseURL }, provide) => {
-        await visit(blankTab, baseURL ?? '');
-        await provide(blankTab);
-      },
     });
 
-    inTab('a lesson that was saved as one file plays from disk', async ({ blankTab: tab, page }, info) => {
-      inTab.slow();
+    test('a lesson that was saved as one file plays from disk', async ({ page }, info) => {
+      test.slow();
       await open(page, '#/design/undo/3');
       await page.getByRole('button', { name: 'Menu' }).click();
       await page.getByRole('button', { name: /^Share/ }).click();
@@ -122,15 +119,20 @@ for (const browser of BROWSERS)
       const file = info.outputPath('lesson.html');
       await (await saving).saveAs(file);
       await page.close();
-      await visit(tab, pathToFileURL(file).href);
-      await expect
-        .poll(() => tab.evaluate(() => document.querySelector('[data-stop="1"]') !== null))
-        .toBe(true);
-      await tab.click('Read the changes');
-      await expect.poll(() => caption(tab)).toContain('the inverse');
-      // The report is in a module that the engine loads on demand.
-      expect((await seek(tab, '7s')).fingerprint).toBe(fingerprintInNode('#/design/undo/3', '7s'));
-      expect(await trouble(tab)).toBe('');
+      const tab = await browser.open(info.outputPath('home'));
+      try {
+        await visit(tab, pathToFileURL(file).href);
+        await expect
+          .poll(() => tab.evaluate(() => document.querySelector('[data-stop="1"]') !== null))
+          .toBe(true);
+        await tab.click('Read the changes');
+        await expect.poll(() => caption(tab)).toContain('the inverse');
+        // The report is in a module that the engine loads on demand.
+        expect((await seek(tab, '7s')).fingerprint).toBe(fingerprintInNode('#/design/undo/3', '7s'));
+        expect(await trouble(tab)).toBe('');
+      } finally {
+        await tab.close();
+      }
     });
 
     inTab(

@@ -35,8 +35,10 @@ export function keysOf(contents, env) {
     /** @param {string} test @param {string} [other] any further input, such as the hash of the built page */
     ofTest(test, other = '') {
       const { files, prefixes, variables } = inputsOf([test]);
-      const read = all.filter((file) => prefixes.some((prefix) => file.startsWith(prefix)));
-      return digest([harness, other, hashOf(files), hashOf(read), variables.map((name) => env[name])].join());
+      const readable = all.filter((file) => prefixes.some((prefix) => file.startsWith(prefix)));
+      return digest(
+        [harness, other, hashOf(files), hashOf(readable), variables.map((name) => env[name])].join(),
+      );
     },
   };
 }

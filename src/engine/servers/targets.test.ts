@@ -138,7 +138,7 @@ test('a database that commits and cannot say so has the rows already: the change
   const story = storyOf('sql-sink', { commands: [], untilUs: 60 * S });
   const [bank] = story.workload;
   const engine = engineOf(
-    { ...story, workload: [{ ...must(bank, 'bank'), startAtUs: 2 * S, endAtUs: 7 * S }] },
+    loadedUntil({ ...story, workload: [{ ...must(bank, 'bank'), startAtUs: 2 * S }] }, 7 * S),
     false,
   );
   const reasons: string[] = [];
