@@ -27,12 +27,13 @@ export class Controls {
     private readonly timeoutMs: number,
   ) {}
 
-  /** Resolves when the engine has answered, and the page has painted that. */
+  /** Resolves when the engine has answered, the screen's code has loaded, and the page has painted both. */
   async settle(): Promise<void> {
     await this.raftide.idle();
     await this.page.evaluate(async () => {
       await document.fonts.ready;
-      await new Promise(requestAnimationFrame);
+      do await new Promise(requestAnimationFrame);
+      while (document.querySelector('[data-screen-loading]') !== null);
       await new Promise(requestAnimationFrame);
     });
   }

@@ -100,7 +100,17 @@ function CurrentScreen() {
   if (isDown && hidesRun(screen)) return <HeaderBar title="" hasLink={false} />;
   const guarded = (content: ReactNode, fallback: ReactNode) => (
     <Guard page={page}>
-      <Suspense fallback={fallback}>{content}</Suspense>
+      <Suspense
+        fallback={
+          <>
+            {fallback}
+            {/* The Playwright driver waits until this is gone. */}
+            <span hidden data-screen-loading="" />
+          </>
+        }
+      >
+        {content}
+      </Suspense>
     </Guard>
   );
   if (screen.kind === 'hunt') return guarded(<HuntScreen request={screen.request} />, null);
