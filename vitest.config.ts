@@ -1,3 +1,4 @@
+import process from 'node:process';
 import { defineConfig } from 'vitest/config';
 import { BUNDLE, bundledTests } from './scripts/test/bundle.mjs';
 
@@ -53,6 +54,12 @@ const COLLECTOR = [
   '--retain-maps-for-n-gc=1000',
 ];
 
+/** V8's top compiler would spend more on large and lukewarm functions than it saves. Node 20 does not know these flags. */
+const COMPILER =
+  Number.parseInt(process.versions.node) >= 24
+    ? ['--max-optimized-bytecode-size=2000', '--invocation-count-for-turbofan=30000']
+    : [];
+
 const plugin = bundledTests();
 
 /** Modules keep no state of a run, so test files share them, and their compiled code too. */
@@ -60,7 +67,15 @@ function bundled(name: string, include: string[], exclude: string[]) {
   const server = { deps: { external: [BUNDLE] } };
   return {
     plugins: [plugin],
-    test: { ...common, name, include, exclude, isolate: false, execArgv: COLLECTOR, server },
+    test: {
+      ...common,
+      name,
+      include,
+      exclude,
+      isolate: false,
+      execArgv: [...COLLECTOR, ...COMPILER],
+      server,
+    },
   };
 }
 
