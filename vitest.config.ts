@@ -1,4 +1,3 @@
-import process from 'node:process';
 import { defineConfig } from 'vitest/config';
 import { BUNDLE, bundledTests } from './scripts/test/bundle.mjs';
 
@@ -54,12 +53,6 @@ const COLLECTOR = [
   '--retain-maps-for-n-gc=1000',
 ];
 
-/** V8's top compiler would spend more on large and lukewarm functions than it saves. Node 20 does not know these flags. */
-const COMPILER =
-  Number.parseInt(process.versions.node) >= 24
-    ? ['--max-optimized-bytecode-size=2000', '--invocation-count-for-turbofan=30000']
-    : [];
-
 const plugin = bundledTests();
 
 /** Modules keep no state of a run, so test files share them, and their compiled code too. */
@@ -67,15 +60,7 @@ function bundled(name: string, include: string[], exclude: string[]) {
   const server = { deps: { external: [BUNDLE] } };
   return {
     plugins: [plugin],
-    test: {
-      ...common,
-      name,
-      include,
-      exclude,
-      isolate: false,
-      execArgv: [...COLLECTOR, ...COMPILER],
-      server,
-    },
+    test: { ...common, name, include, exclude, isolate: false, execArgv: COLLECTOR, server },
   };
 }
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { keysOf } from './keys.mjs';
 
-/** A project in which `src/a.test.ts` loads `a.ts`, and through it `b.ts`. */
+/** A project whose test loads one module, and through it a second. */
 const PROJECT = {
   'package-lock.json': '{}',
   'README.md': '',
@@ -18,7 +18,7 @@ function keysFor(files, env = {}) {
   return keysOf(new Map(Object.entries(files).map(([file, text]) => [file, Buffer.from(text)])), env);
 }
 
-/** The files whose change reruns the test, beyond those that it always loads, if `b.ts` has this source. @param {string} source */
+/** The files whose change reruns the test, beyond those that it always loads, if the second module has this source. @param {string} source */
 function furtherInputs(source) {
   const files = { ...PROJECT, 'src/b.ts': source };
   return inputsIn(files).filter((file) => !inputsIn(PROJECT).includes(file));
