@@ -1,7 +1,7 @@
 import { axeOn } from './axe.ts';
 import { expect, expectWorkersAtRest, linkOf, open, openAt, openTool, test } from './helpers.ts';
 
-test('a run is compared with itself without a rule: verdicts, one time axis, differences first, by keys alone @full', async ({
+test('a run is compared with itself without a rule: verdicts and figures, by keys alone @full', async ({
   page,
 }) => {
   await openAt(page, 'rawkv-case-3-3-transfer', '0.5s');
@@ -14,21 +14,15 @@ test('a run is compared with itself without a rule: verdicts, one time axis, dif
   await expect(variant.getByRole('listitem')).toContainText('config.net.crossAzUs=9000');
   await variant.getByLabel('Up to').fill('1s');
   await variant.getByRole('button', { name: 'Compare', exact: true }).press('Enter');
-  const figures = variant.getByRole('region', { name: 'Figures of one pair of runs' });
+  const figures = variant.getByRole('table');
   await expect(figures).toBeVisible({ timeout: 60_000 });
-  // Three times the latency between zones: writes take longer, and that is said before what stayed the same.
-  const write = figures.getByRole('row', { name: /^write · p50, ms/ });
-  await expect(write).toBeVisible();
   await expect(variant.locator('[data-effects]')).toContainText(
-    /^The variant is worse in 3 of 3 pairs of runs: .*writes take/,
+    /^The variant is worse in 3 of 3 pairs of runs: .*writes (usually )?take/,
   );
   await expect(variant.locator('[data-result]')).toHaveText([
     /^OK · \d+ checks held$/,
     /^OK · \d+ checks held$/,
   ]);
-  // Both runs are read at the page's one playhead.
-  await page.keyboard.press('Home');
-  await expect(variant.getByText('nothing yet', { exact: true })).toHaveCount(2);
   expect((await axeOn(page).include('[role=tabpanel]').analyze()).violations).toEqual([]);
 
   const link = await linkOf(page);
@@ -38,12 +32,12 @@ test('a run is compared with itself without a rule: verdicts, one time axis, dif
   await expect(page.getByRole('tabpanel', { name: 'Compare' }).getByRole('listitem')).toContainText(
     'config.net.crossAzUs=9000',
   );
-  await expect(page.getByRole('region', { name: 'Figures of one pair of runs' })).toBeVisible({
+  await expect(page.getByRole('tabpanel').getByRole('table')).toBeVisible({
     timeout: 60_000,
   });
 });
 
-test('what cannot be is said at once, and closing ends the work', async ({ page }) => {
+test('what cannot be is said at once, and Stop ends the work', async ({ page }) => {
   await openAt(page, 'first-light', '2s');
   const variant = await openTool(page, 'Compare');
   await expect(variant.getByRole('button', { name: 'Compare', exact: true })).toBeDisabled();
@@ -56,22 +50,32 @@ test('what cannot be is said at once, and closing ends the work', async ({ page 
   await variant.getByRole('button', { name: 'Compare', exact: true }).click();
   await expect(variant.getByRole('button', { name: 'Stop' })).toBeVisible();
   await expect.poll(() => page.workers().length).toBe(3);
-  await page.keyboard.press('Escape');
-  await expect(variant).toHaveCount(0);
+  await variant.getByRole('button', { name: 'Stop' }).click();
   await expectWorkersAtRest(page);
 });
 
-test('one click runs the example, and the first differences are seen without scrolling', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
+test('one click runs the example, which outlasts a closed dock, fits it, and follows the chart’s range', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
   await openAt(page, 'a-store-dies', '1.5s');
   const tool = await openTool(page, 'Compare');
   await tool.getByRole('button', { name: 'What if every disk were 20 ms slower?' }).click();
-  await expect(tool.locator('[data-effects]')).toBeInViewport({ timeout: 60_000 });
-  await expect(tool.locator('[data-effects]')).toContainText(/worse.*writes take/);
-  await expect(tool.locator('tr[title]').nth(11)).toBeInViewport({ ratio: 0.9 });
-  const atPlayhead = tool.getByRole('table', { name: 'Both runs at the playhead' });
-  await expect(atPlayhead).toContainText('write p99');
-  await expect(atPlayhead).not.toContainText('bytes');
+  await page.getByRole('button', { name: 'Tools', exact: true }).click();
+  await expect(tool).toHaveCount(0);
+  await page.keyboard.press('v');
+  await expect(tool.locator('[data-effects]')).toContainText(/worse.*writes usually take/, {
+    timeout: 60_000,
+  });
+  const heads = tool.getByRole('columnheader');
+  await expect(heads).toHaveText(['0–6 s', 'this run', 'variant']);
+  expect(await tool.locator('[data-view]').evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
+  await page.evaluate(() => window.raftide.selectRange({ from: 1, to: 1.5 }));
+  await expect(heads.first()).toHaveText('1–1.5 s');
+  await expect(tool.getByRole('row', { name: /^Median/ }).getByRole('cell')).toHaveText([
+    /^3\.\d ms/,
+    /^[23]\d ms/,
+  ]);
 
   await tool.getByLabel('What the variant does differently').selectOption('seed');
   const seed = tool.getByRole('textbox', { name: 'Seed' });

@@ -1,15 +1,17 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import type { RunCondition } from '../model/condition.ts';
-import type { Moment, RaftideApi, TimedText } from '../model/page-api.ts';
+import type { Moment, RaftideApi, TimedText, WantedRange } from '../model/page-api.ts';
+import { RANGE_MIN_US, type TimeRange } from '../model/range.ts';
 import { RELEASE } from '../model/release.ts';
-import { parseDuration } from '../model/time.ts';
+import { formatMoment, parseDuration } from '../model/time.ts';
 import { isContinuation } from '../scenario/document/continuation.ts';
 import { isTestWrite } from '../scenario/document/test-write.ts';
 import { say } from '../ui/strings/index.ts';
 import { parseCondition } from '../ui/state/conditions.ts';
 import { editCommand, openBranch, redo, removeCommand, undo } from '../ui/state/command-edits.ts';
 import type { Page } from '../ui/state/page.ts';
+import { askRangeTable, selectRange, zoomTo } from '../ui/state/range.ts';
 import { forkOf } from '../ui/state/versions.ts';
 import type { Commands } from '../ui/state/versions.ts';
 import type { Refused } from '../worker/protocol.ts';
@@ -34,6 +36,7 @@ export function createApi(page: Page, ready: Promise<true>, opener: Opener): Raf
     ...playingCalls(page, order, opener),
     ...editingCalls(page, order),
     ...lookingCalls(page, order),
+    ...rangeCalls(page, order),
   };
   for (const name of [
     'load',
@@ -47,6 +50,7 @@ export function createApi(page: Page, ready: Promise<true>, opener: Opener): Raf
     'seek',
     'do',
     'link',
+    'selectRange',
   ] as const) {
     const call: (...args: never[]) => Promise<unknown> = api[name].bind(api);
     Object.assign(api, {
@@ -227,6 +231,40 @@ function lookingCalls(page: Page, order: CallOrder) {
       return frame === null ? null : (await import('./worded.ts')).wordedFrame(frame);
     },
   } satisfies Partial<RaftideApi>;
+}
+
+/** Selecting a range of the chart, and reading its table. */
+function rangeCalls({ controller, store, engine }: Page, order: CallOrder) {
+  const table = async () => {
+    await controller.idle();
+    const { range } = store.getState();
+    return range && askRangeTable(engine, range);
+  };
+  return {
+    range: () => order.onArrival(table),
+    selectRange: (wanted) =>
+      order.onArrival(async () => {
+        const range = wanted === null ? ok(null) : readRange(wanted, store.getState().untilUs);
+        if (!range.ok) return range;
+        selectRange(controller, range.value);
+        await zoomTo(controller, wanted?.zoom === true ? range.value : null);
+        if (range.value !== null && controller.run.moment < range.value.to)
+          await controller.seek(range.value.to);
+        return ok(await table());
+      }),
+  } satisfies Partial<RaftideApi>;
+}
+
+function readRange(wanted: WantedRange, untilUs: number): Result<TimeRange> {
+  const [from, to] = [readTime(wanted.from), readTime(wanted.to)];
+  if (!from.ok) return from;
+  if (!to.ok) return to;
+  const got = `got ${formatMoment(from.value)} to ${formatMoment(to.value)}`;
+  if (to.value - from.value < RANGE_MIN_US)
+    return fail(`range: expected an end at least 1 ms after the start, ${got}`);
+  if (to.value > untilUs)
+    return fail(`range: expected an end up to ${formatMoment(untilUs)}, where the run ends, ${got}`);
+  return ok({ from: from.value, to: to.value });
 }
 
 function momentOf({ store }: Page): Moment {

@@ -15,7 +15,7 @@ import {
   wholeNumber,
 } from '../model/arguments.ts';
 import type { Condition } from '../model/condition.ts';
-import type { RaftideApi, Showing } from '../model/page-api.ts';
+import type { RaftideApi, Showing, WantedRange } from '../model/page-api.ts';
 import { parseDuration } from '../model/time.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { SELECTION } from '../scenario/link/viewpoint.ts';
@@ -35,6 +35,7 @@ export function checkedApi(api: RaftideApi): RaftideApi {
       ifGood(place('index', index), () =>
         ifGood(commandOrNull('command', command), (good) => api.edit(index, good)),
       ),
+    selectRange: (range) => ifGood(rangeOrNull('range', range), (good) => api.selectRange(good)),
     // These have no `Result`, so they reject.
     play: async (rate) => await api.play(orThrow(playRate('rate', rate)) ?? undefined),
     step: async (what) => await api.step(orThrow(stepKind('what', what))),
@@ -90,6 +91,15 @@ const timedAction = objectOf({ at: seconds, action: someText });
 /** Only null removes a command: a forgotten argument must not. */
 const commandOrNull: Shape<Parameters<RaftideApi['edit']>[1]> = (name, input) =>
   input === null ? ok(null) : timedAction(name, input);
+
+const optionalFlag = expecting('true or false', (input = false) =>
+  typeof input === 'boolean' ? input : undefined,
+);
+const wantedRange = objectOf({ from: seconds, to: seconds, zoom: optionalFlag });
+
+/** Only null clears the range. */
+const rangeOrNull: Shape<WantedRange | null> = (name, input) =>
+  input === null ? ok(null) : wantedRange(name, input);
 
 const selectionOrNull = expecting('something like region:3, or null', (input) =>
   input === null || (typeof input === 'string' && SELECTION.test(input)) ? input : undefined,

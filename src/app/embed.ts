@@ -58,6 +58,8 @@ const CALLS = [
   'commands',
   'undo',
   'redo',
+  'selectRange',
+  'range',
 ] as const satisfies readonly (keyof RaftideApi)[];
 
 const EVENT_EVERY_MS = 100;

@@ -285,14 +285,14 @@ function comparedIn({ delivery, reads }: Outcome): string {
   );
 }
 
-function effectText({ figure, subject, a, b }: Effect): string {
+function effectText({ figure, subject, a, b, isUsual }: Effect): string {
   switch (figure) {
     case 'withoutService':
       return `${span(b)} without service, not ${span(a)}`;
     case 'failedWrites':
       return `${counted(b, 'write')} failed, not ${grouped(a)}`;
     case 'latency':
-      return `writes take ${span(b)} on average, not ${span(a)}`;
+      return `writes ${isUsual === true ? `usually take ${span(b)}` : `take ${span(b)} on average`}, not ${span(a)}`;
     case 'lag':
       return `${subject} up to ${span(b)} behind, not ${span(a)}`;
     case 'crossZoneBytes':

@@ -69,6 +69,8 @@ export interface WrittenFile {
 export interface TraceFilter {
   /** The latest time to include. */
   readonly before: SimTime;
+  /** The earliest time to include. Default: 0. */
+  readonly since?: SimTime;
   /** The most records to return. The newest are kept. */
   readonly limit: number;
   readonly kinds: readonly TraceKind[] | null;
@@ -85,7 +87,7 @@ export interface TraceWindow {
   readonly records: readonly TraceRecord[];
   /** The total number of matches, including those beyond the limit. */
   readonly matched: number;
-  /** The ordinal of the oldest retained record; 0 when none was dropped. */
+  /** The ordinal of the oldest retained record; 0 when none was dropped, or only records before the filter's `since`. */
   readonly oldestKept: number;
 }
 

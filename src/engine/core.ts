@@ -11,6 +11,7 @@ import type { HeatWindow } from '../model/heat.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
 import type { ExperimentSpec, OwnWrite } from '../model/experiment.ts';
 import type { JournalWindow, MessageName, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
+import type { RangeFigures, TimeRange } from '../model/range.ts';
 import type { SometimesListener } from '../model/sometimes.ts';
 import type { SorterView } from '../model/sorter-view.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
@@ -57,7 +58,8 @@ import type { Describe } from './history/trace-store.ts';
 import { Waiting } from './history/run-until.ts';
 import { LIFE_KINDS } from '../model/txn-lives.ts';
 import { Meter } from './figures/meter.ts';
-import { summaryOf } from './figures/summary.ts';
+import { measureRange } from './figures/range.ts';
+import { summaryOf, type Recorded } from './figures/summary.ts';
 import { findFreeze } from './experiment/find-freeze.ts';
 import { CaptionFinder } from './experiment/caption-finder.ts';
 import type { LagId, LagWaterfall, WriteId } from '../model/waterfall.ts';
@@ -415,8 +417,15 @@ export class EngineCore implements Omit<
   }
 
   summary(from: SimTime, to: SimTime): Summary {
-    const { analysis } = this.analysisHistory;
-    return summaryOf({ run: this.run, meter: this.past.journal.meter, analysis }, from, to);
+    return summaryOf(this.recorded, from, to);
+  }
+
+  measureRange(range: TimeRange): RangeFigures {
+    return measureRange(this.recorded, range);
+  }
+
+  private get recorded(): Recorded {
+    return { run: this.run, meter: this.past.journal.meter, analysis: this.analysisHistory.analysis };
   }
 
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): HeatWindow {

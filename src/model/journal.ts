@@ -82,7 +82,7 @@ export interface JournalWindow {
   readonly keptFrom: SimTime;
   /** Of the stretch that the chart shows. */
   readonly figures: Pick<FigureValues, 'writeP50Ms' | 'failedWrites'>;
-  /** The slowest write that ended in each quarter of a second, sampled or not. */
+  /** The slowest write that ended in each quarter of a second, sampled or not, and the writes beside two lone peaks. */
   readonly slowest: readonly LagPoint[];
   readonly lags: readonly LagCurve[];
   /** Outages and spikes of lag, with their causes. */

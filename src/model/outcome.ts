@@ -238,6 +238,8 @@ export interface Effect {
   /** Without the action, or in variant a. */
   readonly a: number;
   readonly b: number;
+  /** A latency is the mean of the writes that did not wait, and some did. */
+  readonly isUsual?: true;
 }
 
 /**

@@ -3,6 +3,7 @@ import type { Condition } from './condition.ts';
 import type { ChangefeedRow, FaultRow, Frame, PdRow, RegionRow, WorkloadRow } from './frame.ts';
 import type { EntityRef, Inspection, OfferedAction } from './inspection.ts';
 import type { Effect } from './outcome.ts';
+import type { RangeTable } from './range.ts';
 import type { Report } from './report.ts';
 import type { SqlAnswer, StreamRow, ViewRow } from './streaming/rows.ts';
 
@@ -68,6 +69,13 @@ export interface RaftideApi {
   do(action: string | object): Promise<Result<Moment>>;
   inspect(ref: EntityRef): Promise<WrittenInspection | null>;
   select(ref: EntityRef | null): Promise<true>;
+  /**
+   * Selects a range of the chart, or with null clears it and its zoom, and answers with its table. The times are as for `seek`. A playhead
+   * before the range's end moves there. With `zoom` the range fills the chart.
+   */
+  selectRange(range: WantedRange | null): Promise<Result<RangeTable | null>>;
+  /** The table of the selected range as numbers, with times in microseconds; null if none is selected. */
+  range(): Promise<RangeTable | null>;
   report(): Promise<Report>;
   link(): Promise<Result<string>>;
   frame(): Promise<WordedFrame | null>;
@@ -87,6 +95,12 @@ export interface Showing {
   readonly caption?: string | null;
   /** Simulated seconds per second. */
   readonly rate?: number;
+}
+
+export interface WantedRange {
+  readonly from: string | number;
+  readonly to: string | number;
+  readonly zoom?: boolean;
 }
 
 export interface Moment {

@@ -23,6 +23,7 @@ export type {
   WrittenInspection,
 } from '../model/page-api.ts';
 export type { Quantiles } from '../model/quantiles.ts';
+export type { RangeFigures, RangeTable, TimeRange } from '../model/range.ts';
 export type * from '../model/report.ts';
 export type { ReaderReport } from '../model/reads.ts';
 export type { StreamReport } from '../model/streaming/rows.ts';

@@ -4,6 +4,7 @@ import type { Action } from '../model/command.ts';
 import type { Condition } from '../model/condition.ts';
 import type { EntityRef } from '../model/inspection.ts';
 import type { Showing } from '../model/page-api.ts';
+import type { RangeTable } from '../model/range.ts';
 import { formatMoment } from '../model/time.ts';
 import type { PointLine } from '../model/trade-off.ts';
 import { formatAction } from '../scenario/actions/index.ts';
@@ -206,6 +207,23 @@ export class Demo {
   async select(ref: EntityRef): Promise<void> {
     await this.controls.showEverything();
     await this.controls.select('select', ref);
+  }
+
+  /** Selects a range of the chart, such as `'3.8s'` to `'5.5s'`, and answers with its table as numbers. With `zoom` it fills the chart. */
+  async selectRange(
+    from: string,
+    to: string,
+    { zoom = false }: { readonly zoom?: boolean } = {},
+  ): Promise<RangeTable> {
+    const range = {
+      from: microseconds('selectRange', from) / 1e6,
+      to: microseconds('selectRange', to) / 1e6,
+      zoom,
+    };
+    await this.raftide.pause();
+    const table = valueOf('selectRange', await this.raftide.selectRange(range));
+    await this.controls.settle();
+    return must(table, 'the table of a range');
   }
 
   /* ---- lessons: a move answers with the page's sentence -- */

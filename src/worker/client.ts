@@ -102,6 +102,7 @@ class Client implements EngineClient {
   transactions: Calls['transactions'] = (...args) => this.call(async () => this.remote.transactions(...args));
   series: Calls['series'] = (...args) => this.call(async () => this.remote.series(...args));
   summary: Calls['summary'] = (...args) => this.call(async () => this.remote.summary(...args));
+  measureRange: Calls['measureRange'] = (range) => this.call(async () => this.remote.measureRange(range));
   journal: Calls['journal'] = (...args) => this.call(async () => this.remote.journal(...args));
   delivered: Calls['delivered'] = (...args) => this.call(async () => this.remote.delivered(...args));
   experiment: Calls['experiment'] = (...args) => this.call(async () => this.remote.experiment(...args));

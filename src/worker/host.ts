@@ -292,6 +292,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   impossible: EngineCalls['impossible'] = async (actions) =>
     actions.map((action) => this.engine.impossible(action));
   summary: EngineCalls['summary'] = async (from, to) => this.engine.summary(from, to);
+  measureRange: EngineCalls['measureRange'] = async (range) => this.engine.measureRange(range);
   series: EngineCalls['series'] = async (from, to, points) => this.engine.series(from, to, points);
   journal: EngineCalls['journal'] = async (...args) => this.engine.journal(...args);
   slowestWrite: EngineCalls['slowestWrite'] = async (from, to) => this.engine.slowestWrite(from, to);

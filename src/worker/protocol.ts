@@ -22,6 +22,7 @@ import type {
 } from '../model/experiment.ts';
 import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
 import type { JournalWindow, MessageName, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
+import type { RangeFigures, TimeRange } from '../model/range.ts';
 import type { Report } from '../model/report.ts';
 import type { SorterView } from '../model/sorter-view.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
@@ -107,6 +108,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow>;
   /** What was measured between two moments, in a few figures. */
   summary(from: SimTime, to: SimTime): Promise<Summary>;
+  /** The figures of a range, up to the cursor. */
+  measureRange(range: TimeRange): Promise<RangeFigures>;
   /** Writes and checkpoints between two moments, with figures that count from `shownFrom`. */
   journal(from: SimTime, to: SimTime, shownFrom?: SimTime): Promise<JournalWindow>;
   /** Raft messages that ended their way after `after`. A large run gives a sample that has all of `favourite`. */
@@ -224,6 +227,7 @@ export type SpareEngine = Pick<
   | 'rewrite'
   | 'series'
   | 'summary'
+  | 'measureRange'
   | 'report'
   | 'trace'
   | 'compare'

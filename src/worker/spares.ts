@@ -32,6 +32,7 @@ export class Spares {
       seek: async (...args) => lent().seek(...args),
       series: async (...args) => lent().series(...args),
       summary: async (...args) => lent().summary(...args),
+      measureRange: async (range) => lent().measureRange(range),
       report: async () => lent().report(),
       trace: async (...args) => lent().trace(...args),
       findFork: async (...args) => lent().findFork(...args),

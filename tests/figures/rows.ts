@@ -105,7 +105,9 @@ const EXEMPTIONS: readonly {
 
 export function wrongCells(cells: readonly Cell[], column: Column): string[] {
   const writes = writesOf(column);
-  const wrong = cells.flatMap(([name, printed = '']) => {
+  const wrong = cells.flatMap(([given, printed = '']) => {
+    // With too few writes for a p99, its row is named after their count.
+    const name = given.replace(/^(Slowest of \d+ writes|The only write)$/, 'Write latency, p99');
     const cell = read(printed);
     const { value = 0, slack = 0 } = cell ?? {};
     if (name === 'Slowest write' && value + slack < writes.slowestCommitUs)

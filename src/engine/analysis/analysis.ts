@@ -64,7 +64,7 @@ export class Analysis {
   readonly heat: Heat;
   readonly totals: Totals;
   /** Only for the page: answered operations, and the latencies of change capture and of replication. */
-  readonly observations: Readonly<Record<'answers' | 'carried' | 'replicated', Observations>>;
+  readonly observations: Readonly<Record<'answers' | 'reads' | 'carried' | 'replicated', Observations>>;
   readonly collector: Collector;
   readonly alerts: Alerts;
   readonly streams: StreamStats | null;
@@ -110,6 +110,7 @@ export class Analysis {
     const copy = (name: keyof Analysis['observations']) =>
       from?.observations[name].clone() ?? new Observations();
     this.observations = {
+      reads: copy('reads'),
       answers: copy('answers'),
       carried: copy('carried'),
       replicated: copy('replicated'),
@@ -284,9 +285,14 @@ export class Analysis {
     if (this.forPage) this.observations.answers.add(at);
   }
 
-  private onReadAcked(event: EventOf<'client.acked'>, at: SimTime): void {
-    this.series.onReadAcked(at);
+  private onRead(at: SimTime): void {
     this.totals.gets++;
+    this.series.onReadAcked(at);
+    if (this.forPage) this.observations.reads.add(at);
+  }
+
+  private onReadAcked(event: EventOf<'client.acked'>, at: SimTime): void {
+    this.onRead(at);
     this.totals.read.add(event.latencyUs);
   }
 
@@ -294,8 +300,7 @@ export class Analysis {
   private onTxnRead({ client, request, keys }: EventOf<'txn.read'>, at: SimTime): void {
     if (isReader(client)) {
       this.onAnswer(at);
-      this.totals.gets++;
-      this.series.onReadAcked(at);
+      this.onRead(at);
     } else if (keys.length > 0) this.totals.read.add(at - (this.reading.get(request) ?? at));
     this.reading.delete(request);
   }

@@ -28,3 +28,16 @@ test('any stretch has what a plain list has, also after a cut, and a clone is le
     { numRuns: 30 },
   );
 });
+
+test('a stretch is exact unless one of its ends lies inside a block that was reduced to its sketch', () => {
+  const observations = new Observations();
+  // The 257th block of 1,024 values reduces the first, which spans the moments 0 to 1,023.
+  for (let at = 0; at < 257 * 1_024; at++) observations.add(at);
+  const stretches = [
+    [0, 1_023],
+    [1_024, 1_500],
+    [500, 2_000],
+    [0, 500],
+  ] as const;
+  expect(stretches.map(([from, to]) => observations.isExact(from, to))).toEqual([true, true, false, false]);
+});

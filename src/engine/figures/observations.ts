@@ -65,6 +65,15 @@ export class Observations {
     return found;
   }
 
+  /** False if an end of the stretch lies inside a block that has only its sketch left. */
+  isExact(from: SimTime, to: SimTime): boolean {
+    return !this.blocks.some(
+      (block) =>
+        block.values.length === 0 &&
+        ((block.from < from && from <= block.to) || (block.from <= to && to < block.to)),
+    );
+  }
+
   /** Forgets what came after a moment. */
   truncate(at: SimTime): void {
     const { moments, values } = this.blocks.find(({ to }) => to > at) ?? this.newest;

@@ -17,7 +17,7 @@ import { troubledViews } from '../../model/streaming/troubled.ts';
 const ONE_FAILURE_US = US_PER_S;
 
 /** A run at its cursor, with what was recorded of all of it. So a moment in the past needs no replay. */
-interface Recorded {
+export interface Recorded {
   readonly run: Run;
   readonly meter: Meter;
   readonly analysis: Analysis;
@@ -26,8 +26,7 @@ interface Recorded {
 export function summaryOf(recorded: Recorded, from: SimTime, until: SimTime): Summary {
   const { run, meter, analysis } = recorded;
   const to = Math.min(until, run.world.now);
-  const plain = meter.stretch(run, from, to);
-  const stretch = { ...plain, observed: observedIn(recorded, plain.lag, from, to) };
+  const stretch = stretchOf(recorded, from, to);
   const streams = streamsOf(recorded, stretch, from, to);
   return {
     from,
@@ -44,7 +43,17 @@ export function summaryOf(recorded: Recorded, from: SimTime, until: SimTime): Su
   };
 }
 
-function observedIn({ run, analysis }: Recorded, lag: Age, from: SimTime, to: SimTime): Stretch['observed'] {
+export function stretchOf(recorded: Recorded, from: SimTime, to: SimTime) {
+  const plain = recorded.meter.stretch(recorded.run, from, to);
+  return { ...plain, observed: observedIn(recorded, plain.lag, from, to) };
+}
+
+function observedIn(
+  { run, analysis }: Recorded,
+  lag: Age,
+  from: SimTime,
+  to: SimTime,
+): NonNullable<Stretch['observed']> {
   const { answers, carried, replicated } = analysis.observations;
   const { beganAt, load } = analysis.totals;
   // The load's last answer may have the very moment at which the mix begins.
@@ -66,7 +75,12 @@ function observedIn({ run, analysis }: Recorded, lag: Age, from: SimTime, to: Si
   };
 }
 
-function streamsOf({ run, meter }: Recorded, stretch: Stretch, from: SimTime, to: SimTime): StreamSummary[] {
+export function streamsOf(
+  { run, meter }: Recorded,
+  stretch: Stretch,
+  from: SimTime,
+  to: SimTime,
+): StreamSummary[] {
   return streamOutlines(run.scenario, run.world).map(({ id, scope, usualAgeUs, views: all }) => {
     const troubled = troubledViews(all, run.scenario.commands, to).map(({ name }) => name);
     const views = all.flatMap(({ name, id: view }) => {

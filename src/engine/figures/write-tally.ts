@@ -60,6 +60,10 @@ export class WriteTally {
     };
   }
 
+  isExact(from: SimTime, to: SimTime): boolean {
+    return this.quick.isExact(from, to) && this.failed.isExact(from, to);
+  }
+
   /** The long writes that ended from `from` on, and had begun by `to`. */
   waitsBetween(from: SimTime, to: SimTime): readonly Wait[] {
     return this.waits.filter((wait) => wait.to >= from && wait.from <= to);

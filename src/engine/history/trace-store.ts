@@ -66,6 +66,7 @@ export class TraceStore {
     let matched = 0;
     for (let n = Math.min(this.end, endOrdinal, this.endAt(filter.before)) - 1; n >= this.first; n--) {
       const record = this.ring[this.slotOf(n)] as TraceRecord;
+      if (record.at < (filter.since ?? 0)) break;
       if (kinds !== null && !kinds.has(record.event.kind)) continue;
       if (filter.region !== null && !concerns(record.event, filter.region)) continue;
       if (filter.process !== null && !involves(record, filter.process)) continue;
@@ -77,7 +78,12 @@ export class TraceStore {
       matched++;
       if (newestFirst.length < filter.limit) newestFirst.push(record);
     }
-    return { records: newestFirst.reverse(), matched, oldestKept: this.first };
+    return { records: newestFirst.reverse(), matched, oldestKept: this.oldestKeptSince(filter) };
+  }
+
+  /** 0 if all that it lacks is older than the filter's `since`. */
+  private oldestKeptSince({ since = 0 }: Pick<TraceFilter, 'since'>): number {
+    return (this.at(this.first)?.at ?? since) < since ? 0 : this.first;
   }
 
   private slotOf(n: number): number {

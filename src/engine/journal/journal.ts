@@ -1,5 +1,6 @@
 import { hasFailed, latencyOf } from '../../model/journal.ts';
-import type { CopyRow, JournalWindow, LagPoint, WriteRow } from '../../model/journal.ts';
+import type { CopyRow, JournalWindow, WriteRow } from '../../model/journal.ts';
+import type { TimeRange } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Run } from '../run/run.ts';
@@ -15,11 +16,13 @@ import { lagRows } from '../waterfall/lag.ts';
 import { CauseLog } from './cause-log.ts';
 import type { Track } from './cause-log.ts';
 import { outagesOf, spikesOf } from './costs.ts';
+import { slowestOf } from './slowest.ts';
 
 /** More dots than this merge into a band anyway. */
 const WRITES_SHOWN = 500;
 const WAITERS_SHOWN = 150;
-const SLOWEST_EVERY_US = 250_000;
+/** The line of the slowest writes has a point this often, and in a zoomed chart at least so many points. */
+const SLOWEST = { everyUs: 250_000, points: 4 };
 /** Copies are drawn for a moment only. */
 const COPIES_KEPT = 4_000;
 const COPIES_SHOWN = 12;
@@ -132,14 +135,19 @@ export class Journal {
       this.meter.stretch(run, shownFrom, Math.min(to, run.world.now)),
     );
     const writes = this.writes.between(from, to);
+    // The page passes a `shownFrom` that is later than `from`. Other callers draw no chart of their own.
+    const shownUs = shownFrom > from ? to - shownFrom : Infinity;
     const copied = this.copies.findLastIndex(({ at }) => at <= to) + 1;
     return {
       to,
       waitsUs: this.waitsUs,
-      ...sampleOf(writes, to, this.waitsUs),
+      ...sampleOf(writes, { from: shownFrom, to }, this.waitsUs),
       keptFrom: this.writes.keptFrom,
       figures: { writeP50Ms, failedWrites },
-      slowest: slowestOf(writes.filter((write) => !hasFailed(write) || latencyOf(write, to) > this.waitsUs)),
+      slowest: slowestOf(
+        writes.filter((write) => !hasFailed(write) || latencyOf(write, to) > this.waitsUs),
+        SLOWEST.everyUs / strideFor(SLOWEST.points * SLOWEST.everyUs, shownUs),
+      ),
       lags: this.meter.curves(from, to),
       costs: this.costs(shownFrom, to),
       copies: this.copies.slice(Math.max(0, copied - COPIES_SHOWN), copied),
@@ -160,16 +168,25 @@ function placeOf({ world, watch }: Run): Place {
 
 function sampleOf(
   writes: readonly WriteRow[],
-  now: SimTime,
+  { from: shownFrom, to: now }: TimeRange,
   waitsUs: number,
 ): Pick<JournalWindow, 'writes' | 'isSample'> {
   if (writes.length <= WRITES_SHOWN) return { writes, isSample: false };
   const waits = (write: WriteRow): boolean => latencyOf(write, now) > waitsUs;
+  const isShown = ({ until }: WriteRow) => (until ?? now) >= shownFrom;
   const everyWaiter = strideFor(writes.filter(waits).length, WAITERS_SHOWN);
   const every = strideFor(writes.length, WRITES_SHOWN);
+  // A zoomed chart shows a small part of the window, and has room for more of that part's writes.
+  const everyShown = Math.min(every, strideFor(2 * writes.filter(isShown).length, WRITES_SHOWN));
+  const strideOf = (write: WriteRow) => {
+    if (waits(write)) return everyWaiter;
+    return isShown(write) ? everyShown : every;
+  };
   // By start, not by place in the window: a write stays in the sample while the window slides over it.
-  const sample = writes.filter((write) => hashOf(write) % (waits(write) ? everyWaiter : every) === 0);
-  return { writes: sample, isSample: everyWaiter > 1 };
+  return {
+    writes: writes.filter((write) => hashOf(write) % strideOf(write) === 0),
+    isSample: everyWaiter > 1,
+  };
 }
 
 /** A power of two, so that a thinner sample is part of the thicker one. */
@@ -181,14 +198,4 @@ function strideFor(count: number, wanted: number): number {
 
 function hashOf({ request, at }: WriteRow): number {
   return Math.imul(request + at, 0x9e3779b1) >>> 12;
-}
-
-function slowestOf(writes: readonly WriteRow[]): LagPoint[] {
-  const slowest = new Map<number, LagPoint>();
-  for (const { at, until } of writes) {
-    if (until === null) continue;
-    const bucket = Math.floor(until / SLOWEST_EVERY_US);
-    if (until - at > (slowest.get(bucket)?.us ?? -1)) slowest.set(bucket, { at: until, us: until - at });
-  }
-  return [...slowest.values()].sort((a, b) => a.at - b.at);
 }

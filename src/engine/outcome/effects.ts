@@ -73,9 +73,10 @@ function lagDifferences(a: Figures, b: Figures): Effect[] {
 
 /** Writes that are faster because the others have failed are no gain. */
 function latencyDifferences(a: Figures, b: Figures, mean: 'meanWriteMs' | 'quickWriteMs'): Effect[] {
-  return differing('latency', a[mean], b[mean], LATENCY_MIN_US / US_PER_MS, LATENCY_SHARE).filter(
-    (effect) => (effect.b - effect.a) * (b.failedWrites - a.failedWrites) >= 0,
-  );
+  const leavesOut = mean === 'quickWriteMs' && a.waitedWrites + b.waitedWrites > 0;
+  return differing('latency', a[mean], b[mean], LATENCY_MIN_US / US_PER_MS, LATENCY_SHARE)
+    .filter((effect) => (effect.b - effect.a) * (b.failedWrites - a.failedWrites) >= 0)
+    .map((effect) => (leavesOut ? { ...effect, isUsual: true } : effect));
 }
 
 /** Beside any effect, the failed writes of the first pair are told, so that a run with more of them is never just better. */

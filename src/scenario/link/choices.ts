@@ -1,6 +1,10 @@
 import { samePlain } from '../../base/same.ts';
 import type { RegionId } from '../../model/ids.ts';
+import { RANGE_MIN_US, type TimeRange } from '../../model/range.ts';
 import type { LineId } from '../../model/series.ts';
+import { parseDuration } from '../../model/time.ts';
+import { formatSeconds } from '../actions/index.ts';
+import { LIMITS } from '../document/limits.ts';
 import { STAGE_VIEWS, type StageView } from '../library/staging.ts';
 
 /**
@@ -21,6 +25,10 @@ export interface Choices {
   /** The curves that were added to the chart. */
   readonly seriesOn: readonly LineId[];
   readonly showsWholeRun: boolean;
+  /** The range that is selected in the chart. Its table, the log and Compare are about it. */
+  readonly range: TimeRange | null;
+  /** The range that fills the chart. */
+  readonly zoom: TimeRange | null;
 }
 
 /** Some choices, as a link or a lesson has them. The others keep their defaults. */
@@ -28,14 +36,27 @@ export type Chosen = { readonly [K in keyof Choices]?: NonNullable<Choices[K]> }
 
 interface Choice<T> {
   readonly usual: T;
-  /** Its name in a link, where its value is written with `String`. */
+  /** Its name in a link. */
   readonly param: string;
+  /** Default: `String`. */
+  write?(value: NonNullable<T>): string;
   /** Undefined for a malformed value. */
   readonly read: (text: string) => T | undefined;
 }
 
 const NAME = /^[\w@./-]{1,128}$/;
 const readName = (text: string) => (NAME.test(text) ? text : undefined);
+
+/** `3.8s-5.5s`. */
+const RANGE = {
+  usual: null,
+  write: ({ from, to }: TimeRange) => `${formatSeconds(from)}-${formatSeconds(to)}`,
+  read(text: string): TimeRange | undefined {
+    const [from = null, to = null, ...rest] = text.split('-').map(parseDuration);
+    if (from === null || to === null || rest.length > 0) return undefined;
+    return to - from >= RANGE_MIN_US && to <= LIMITS.untilUs ? { from, to } : undefined;
+  },
+};
 
 const CHOICES: { readonly [K in keyof Choices]: Choice<Choices[K]> } = {
   stageView: { usual: 'own', param: 'stage', read: (text) => STAGE_VIEWS.find((view) => view === text) },
@@ -53,6 +74,8 @@ const CHOICES: { readonly [K in keyof Choices]: Choice<Choices[K]> } = {
     read: (text) => (/^[\w:,./-]{1,4096}$/.test(text) ? (text.split(',') as LineId[]) : undefined),
   },
   showsWholeRun: { usual: false, param: 'whole', read: (text) => text === 'true' || undefined },
+  range: { ...RANGE, param: 'range' },
+  zoom: { ...RANGE, param: 'zoom' },
 };
 
 export const CHOICE_KEYS = Object.keys(CHOICES) as readonly (keyof Choices)[];
@@ -81,5 +104,8 @@ export function readChoice(param: string, text: string): Chosen | null {
 
 export function choiceParams(source: Chosen): (readonly [param: string, text: string])[] {
   const chosen = chosenIn(source);
-  return CHOICE_KEYS.filter((key) => key in chosen).map((key) => [CHOICES[key].param, String(chosen[key])]);
+  return CHOICE_KEYS.filter((key) => key in chosen).map((key) => {
+    const choice: Choice<unknown> = CHOICES[key];
+    return [choice.param, (choice.write ?? String)(chosen[key] ?? '')];
+  });
 }

@@ -53,12 +53,19 @@ export interface ValueAxis {
 export interface Sample {
   readonly at: SimTime;
   readonly value: number;
+  /** It only shapes a line, and is no measurement. */
+  readonly isCorner?: true;
 }
 
 export type PlotLayer = Line | Curve | Area | Band | Dots | Mark | Level | Label;
 
+interface Described {
+  /** The words that pointing at a sample shows. */
+  readonly describe?: (sample: Sample) => string;
+}
+
 /** Joins measurements, and breaks where there were none for long. */
-interface Line extends Common, Stroke {
+interface Line extends Common, Stroke, Described {
   readonly is: 'line';
   readonly samples: readonly Sample[];
   /** The time that each sample stands for. */
@@ -66,7 +73,7 @@ interface Line extends Common, Stroke {
 }
 
 /** A value that exists at every moment, such as a lag. Only NaN interrupts it. */
-interface Curve extends Common, Stroke {
+interface Curve extends Common, Stroke, Described {
   readonly is: 'curve';
   readonly samples: readonly Sample[];
 }

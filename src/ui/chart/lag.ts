@@ -29,11 +29,11 @@ function medianStepUs(peaks: readonly Sample[]): number {
 /** A checkpoint catches up in an instant. A slope down to the next peak would show a lag that was already gone. */
 function withDrops(samples: readonly Sample[]): Sample[] {
   const stepUs = medianStepUs(samples);
-  return samples.flatMap((peak, i) => {
+  return samples.flatMap((peak, i): Sample | Sample[] => {
     const next = samples[i + 1] ?? peak;
     const overdueUs = Math.max(0, next.at - peak.at - stepUs);
     const value = Math.max(0, next.value - overdueUs);
-    return peak.value > LARGE_DROP * value ? [peak, { at: peak.at, value }] : peak;
+    return peak.value > LARGE_DROP * value ? [peak, { at: peak.at, value, isCorner: true }] : peak;
   });
 }
 
@@ -42,5 +42,8 @@ export function cutAt(from: SimTime, samples: readonly Sample[]): Sample[] {
   const rest = samples.filter(({ at }) => at > from);
   const [a, b] = [samples.findLast(({ at }) => at <= from), rest[0]];
   if (a === undefined || b === undefined) return rest;
-  return [{ at: from, value: a.value + ((b.value - a.value) * (from - a.at)) / (b.at - a.at) }, ...rest];
+  return [
+    { at: from, value: a.value + ((b.value - a.value) * (from - a.at)) / (b.at - a.at), isCorner: true },
+    ...rest,
+  ];
 }

@@ -3,8 +3,10 @@ import { hasFailed, latencyOf } from '../../model/journal.ts';
 import type { JournalWindow, WriteRow } from '../../model/journal.ts';
 import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
+import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { PlotLayer, Sample } from './chart.ts';
+import { describeAs } from './readout.ts';
 import { samplesOf } from './samples.ts';
 import { gapLayers, waitingSince } from './silence.ts';
 
@@ -41,17 +43,24 @@ export function twinStyle(colours: Palette) {
 export function latencyLayers(latencies: Latencies, colours: Palette): PlotLayer[] {
   const { journal, outcome, now, twin } = latencies;
   // A slope from the point before would seem to begin at whatever was done then.
-  const slowest = samplesOf(journal.slowest).flatMap((sample, i, all) => {
+  const slowest = samplesOf(journal.slowest).flatMap((sample, i, all): Sample | Sample[] => {
     const [before = sample, begins] = [all[i - 1], sample.at - sample.value];
     return sample.value > LEAP * before.value && begins > before.at
-      ? [{ ...before, at: begins }, sample]
+      ? [{ ...before, at: begins, isCorner: true }, sample]
       : sample;
   });
   return [
     ...gapLayers(outcome, now, colours.warn),
     ...dotLayers(latencies, colours),
     ...(twin === null ? [] : twinLayers(twin.journal, twin.pairs, colours)),
-    { is: 'line', samples: slowest, colour: colours.ink, width: 1.5, data: { 'data-curve': 'now' } },
+    {
+      is: 'line',
+      samples: slowest,
+      colour: colours.ink,
+      width: 1.5,
+      data: { 'data-curve': 'now' },
+      describe: describeAs(say.range.slowest),
+    },
     ...climbLayers(latencies, colours),
     ...oldestLayers(latencies, colours),
   ];
@@ -90,7 +99,15 @@ function twinLayers({ slowest }: JournalWindow, pairs: readonly Twins[], colours
       { is: 'dots', samples: [own], radius: 3.2, colour: colours.accent },
     ];
   };
-  return [{ is: 'line', samples: samplesOf(slowest), ...twinStyle(colours) }, ...pairs.flatMap(pairLayers)];
+  return [
+    {
+      is: 'line',
+      samples: samplesOf(slowest),
+      ...twinStyle(colours),
+      describe: describeAs(say.range.otherRun(say.range.slowest)),
+    },
+    ...pairs.flatMap(pairLayers),
+  ];
 }
 
 /** A write that waits climbs with its age. */

@@ -1,12 +1,35 @@
 import { useRef } from 'react';
-import type { PointerEvent } from 'react';
+import type { KeyboardEvent, PointerEvent } from 'react';
+import type { TimeRange } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
+import { contains } from '../base/geometry.ts';
 import type { Point, Rect } from '../base/geometry.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
+import { draggedRange, steppedRange } from './select.ts';
 import { momentAt } from './time-scale.ts';
 
 /** A pointer that moves less than this has clicked. */
 const DRAG_PX = 4;
+
+/** Lets a drag select a range. Only a drag that begins on the `track` still seeks. */
+interface Selecting {
+  readonly track: Rect;
+  readonly selected: TimeRange | null;
+  /** Null ends a drag. */
+  readonly onDrag: (range: TimeRange | null) => void;
+  readonly onSelect: (range: TimeRange | null) => void;
+}
+
+/** What a pointer that is down has done so far. */
+interface Press {
+  /** A seek can move the window. A drag stays in the one where it began, or it would run away. */
+  readonly window: TimeWindow;
+  readonly startX: number;
+  readonly selects: boolean;
+  /** What releasing it does. Null once it is a drag. */
+  click: (() => void) | null;
+  dragged: TimeRange | null;
+}
 
 interface SeekerProps {
   /** As wide as the time axis. */
@@ -23,42 +46,58 @@ interface SeekerProps {
   readonly onGrab?: () => TimeWindow;
   readonly onSeek: (at: SimTime) => void;
   readonly onRelease?: () => void;
+  readonly selecting?: Selecting;
   /** What a click does in place of its seek, at a point in the coordinates of `box`; undefined where nothing is there. */
   readonly pickAt?: ((point: Point, isTouch: boolean) => (() => void) | undefined) | undefined;
   /** Where the mouse is. The keyboard points at the playhead, and null at nothing. */
   readonly onPoint?: (point: Point | 'playhead' | null) => void;
 }
 
-/** Lies unseen over a chart, so that mouse, finger and keys all move its cursor. */
+/** Lies unseen over a chart, so that mouse, finger and keys all move its cursor, and can select a range. */
 export function Seeker(props: SeekerProps) {
-  const {
-    box,
-    label,
-    valueText,
-    at,
-    range,
-    stepUs,
-    leavesFocus = false,
-    onGrab,
-    onSeek,
-    onRelease,
-    pickAt,
-    onPoint,
-  } = props;
+  const { box, label, valueText, at, range, stepUs, leavesFocus = false } = props;
+  const { onGrab, onSeek, onRelease, pickAt, onPoint, selecting } = props;
   const slider = useRef<HTMLInputElement>(null);
-  // A seek can move the window. A drag stays in the one where it began, or it would run away.
-  const held = useRef<TimeWindow | null>(null);
-  const picked = useRef<{ readonly clientX: number; readonly take: () => void } | null>(null);
+  const press = useRef<Press | null>(null);
   const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent) => {
-    const { x, y } = currentTarget.getBoundingClientRect();
-    return { x: box.x + clientX - x, y: box.y + clientY - y };
+    // An SVG chart may be scaled.
+    const { x, y, width } = currentTarget.getBoundingClientRect();
+    return { x: box.x + ((clientX - x) * box.w) / width, y: box.y + clientY - y };
   };
   const pickUnder = (event: PointerEvent) => pickAt?.(pointOf(event), event.pointerType === 'touch');
-  const drag = ({ currentTarget, clientX }: PointerEvent) => {
-    if (held.current === null || Math.abs(clientX - (picked.current?.clientX ?? Infinity)) < DRAG_PX) return;
-    picked.current = null;
-    const { x, width } = currentTarget.getBoundingClientRect();
-    onSeek(momentAt({ box: { ...box, x, w: width }, window: held.current }, clientX));
+  const cursorAt = (event: PointerEvent) => {
+    if (pickUnder(event) !== undefined) return 'pointer';
+    return selecting === undefined || contains(selecting.track, pointOf(event)) ? '' : 'crosshair';
+  };
+  const begin = (event: PointerEvent) => {
+    const { x, y } = pointOf(event);
+    const pick = pickUnder(event);
+    const window = onGrab?.() ?? range;
+    const selects = selecting !== undefined && !contains(selecting.track, { x, y });
+    const seek = selects ? () => onSeek(momentAt({ box, window }, x)) : null;
+    press.current = { window, startX: x, selects, click: pick ?? seek, dragged: null };
+  };
+  const drag = (event: PointerEvent) => {
+    const { current } = press;
+    const { x } = pointOf(event);
+    if (current === null || (current.click !== null && Math.abs(x - current.startX) < DRAG_PX)) return;
+    current.click = null;
+    const { window, startX } = current;
+    const [start, end] = [momentAt({ box, window }, startX), momentAt({ box, window }, x)];
+    if (!current.selects) return onSeek(end);
+    current.dragged = draggedRange([start, end], (window.to - window.from) / box.w, at);
+    selecting?.onDrag(current.dragged);
+  };
+  const release = () => {
+    const { click = null, dragged = null } = press.current ?? {};
+    click?.();
+    if (dragged !== null) selecting?.onSelect(dragged);
+  };
+  const selectByKey = (event: KeyboardEvent) => {
+    const direction = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    if (selecting === undefined || !event.shiftKey || direction === undefined) return;
+    event.preventDefault();
+    selecting.onSelect(steppedRange(selecting.selected, direction * stepUs, at));
   };
   return (
     <div
@@ -69,9 +108,7 @@ export function Seeker(props: SeekerProps) {
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
         if (event.pointerType === 'touch') onPoint?.(null);
-        const take = pickUnder(event);
-        picked.current = take === undefined ? null : { clientX: event.clientX, take };
-        held.current = onGrab?.() ?? range;
+        begin(event);
         drag(event);
       }}
       onPointerLeave={({ pointerType }) => {
@@ -79,14 +116,13 @@ export function Seeker(props: SeekerProps) {
       }}
       onPointerMove={(event) => {
         if (event.pointerType !== 'touch') onPoint?.(pointOf(event));
-        if (pickAt !== undefined)
-          event.currentTarget.style.cursor =
-            held.current === null && pickUnder(event) !== undefined ? 'pointer' : '';
+        if (press.current === null) event.currentTarget.style.cursor = cursorAt(event);
         drag(event);
       }}
-      onPointerUp={() => picked.current?.take()}
+      onPointerUp={release}
       onLostPointerCapture={() => {
-        held.current = null;
+        if (press.current?.selects === true) selecting?.onDrag(null);
+        press.current = null;
         onRelease?.();
       }}
       onClick={() => {
@@ -105,6 +141,7 @@ export function Seeker(props: SeekerProps) {
         value={at}
         onFocus={() => onPoint?.('playhead')}
         onBlur={() => onPoint?.(null)}
+        onKeyDown={selectByKey}
         onChange={({ target }) => onSeek(target.valueAsNumber)}
       />
     </div>

@@ -12,13 +12,13 @@ import { SIDES } from '../state/comparison.ts';
 import { seconds } from '../strings/format.ts';
 import type { Side, Sides } from '../state/comparison.ts';
 import { usePage, useUi } from '../state/context.ts';
+import type { UiState } from '../state/store.ts';
+import { startComparison } from '../state/variant.ts';
 import { say, tell } from '../strings/index.ts';
 import { withRealRegions } from '../subjects/imported.ts';
-import { AtPlayhead } from './at-playhead.tsx';
-import { CompareFigures } from './compare-figures.tsx';
 import { CompareForm } from './compare-form.tsx';
+import { ComparedFigures } from './compared-figures.tsx';
 import { exampleFor } from './example.ts';
-import { useComparison } from './use-comparison.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 
 /** A run that has hardly begun says little: then both are run at least this far. */
@@ -46,14 +46,19 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const { store } = page;
   const [start] = useState(() => parseChanges(store.getState().compared));
   const [changes, setChanges] = useState<Changes>(start.ok ? start.value : NO_CHANGES);
-  const [until, setUntil] = useState(() =>
-    seconds(Math.min(openEndOf(scenario), Math.max(store.getState().newest, LEAST_US))),
+  const progress = useUi((state) => state.variant);
+  const [until, setUntil] = useState(
+    () =>
+      progress?.until ?? seconds(Math.min(openEndOf(scenario), Math.max(store.getState().newest, LEAST_US))),
   );
-  const { progress, run, stop } = useComparison(scenario, start.ok ? null : start.error);
+  const [linkError, setLinkError] = useState(start.ok ? null : start.error);
+  const stop = () => store.getState().variant?.stop();
+  const run = (wanted: Changes, to: string) => startComparison(page, scenario, wanted, to);
   const isEmpty = formatChanges(changes) === '';
 
   const change = (next: Changes) => {
     stop();
+    setLinkError(null);
     setChanges(next);
     store.setState({ compared: formatChanges(next) });
   };
@@ -71,17 +76,11 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   };
   // A link to a comparison shows it at once.
   const begin = useRef(() => {
-    if (!isEmpty) run(changes, until);
+    if (!isEmpty && store.getState().variant === null) run(changes, until);
   });
   useEffect(() => begin.current(), []);
 
-  const variant = progress.stage === 'done' ? progress.sides.b.series : null;
-  useEffect(() => {
-    store.setState({ variant });
-    return () => store.setState({ variant: null });
-  }, [store, variant]);
-
-  const running = progress.stage === 'running';
+  const running = progress?.stage === 'running';
   return (
     <div className="flex flex-col gap-2">
       <div className="flex flex-wrap items-center gap-2">
@@ -106,7 +105,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
         >
           {running ? say.compare.stop : say.compare.run}
         </button>
-        {progress.stage === 'done' && (
+        {progress?.stage === 'done' && (
           <button type="button" className="btn" onClick={() => void page.copyLink()}>
             {say.compare.link}
           </button>
@@ -126,23 +125,31 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
           </button>
         </p>
       )}
-      {running && (
+      <Answer progress={progress} linkError={linkError} />
+    </div>
+  );
+}
+
+function Answer({ progress, linkError }: { progress: UiState['variant']; linkError: string | null }) {
+  const error = progress?.stage === 'failed' ? progress.error : linkError;
+  return (
+    <>
+      {progress?.stage === 'running' && (
         <progress className="w-full" value={progress.done < 1 ? progress.done : undefined} max={1} />
       )}
-      {progress.stage === 'failed' && (
+      {error !== null && (
         <p role="alert" className="text-sm text-warn">
-          {progress.error}
+          {error}
         </p>
       )}
-      {progress.stage === 'done' && (
-        <div className="grid grid-cols-1 gap-x-8 gap-y-3 @3xl:grid-cols-[max(300px,28%)_minmax(0,1fr)] @3xl:grid-rows-[auto_1fr]">
+      {progress?.stage === 'done' && (
+        <div className="grid grid-cols-1 items-start gap-x-8 gap-y-2 @3xl:grid-cols-[minmax(0,1fr)_400px]">
           <Findings sides={progress.sides} />
-          <CompareFigures sides={progress.sides} />
-          <AtPlayhead sides={progress.sides} to={progress.to} />
+          <ComparedFigures sides={progress.sides} end={progress.to} />
         </div>
       )}
-      {progress.stage === 'none' && <p className="text-2xs text-ink-3">{say.compare.intro}</p>}
-    </div>
+      {progress === null && <p className="text-2xs text-ink-3">{say.compare.intro}</p>}
+    </>
   );
 }
 
@@ -154,7 +161,7 @@ function Findings({ sides }: { sides: Sides }) {
       <p className="chart-voice mb-1 text-[18px] leading-[22px]" data-effects={sides.effects.length}>
         {tellDifference(sides.effects, 'variant', isTooSoon)}
       </p>
-      <dl className="grid grid-cols-[auto_1fr] items-baseline gap-x-4 gap-y-1 text-sm">
+      <dl className="grid grid-cols-[auto_1fr] items-center gap-x-4 gap-y-1 text-sm">
         {SIDES.map((side) => (
           <div key={side} className="contents">
             <dt className="font-semibold">{say.compare.sides[side]}</dt>
@@ -178,7 +185,7 @@ function SideOutcome({ side: { scenario, report } }: { side: Side }) {
       {violated.length > 0 && (
         <span className="font-semibold text-bad">{say.compare.violates(violated.join(', '))}</span>
       )}
-      <span className="text-xs text-ink-2">
+      <span className="min-w-[240px] flex-1 text-xs text-ink-2">
         {first === undefined
           ? tellOutcome(withRealRegions(outcome, scenario)).map(tell).join(say.story.space)
           : say.compare.firstAt(formatMoment(first.atMs * US_PER_MS), first.words)}

@@ -7,6 +7,7 @@ import { Switch } from '../widgets/switch.tsx';
 import type { HeatPlace } from './layout-heat.ts';
 import { cellAt, layoutHeat, moved, placeAt } from './layout-heat.ts';
 import { heatColour, paintHeat } from './paint-heat.ts';
+import { rangeName } from '../narration/range-table.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { HeatBy, UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
@@ -123,7 +124,7 @@ function cellWords(heat: HeatWindow, place: HeatPlace): string {
   if (cell.region === 0) return formatMoment(cell.from);
   return [
     say.heat.cell(cell.region, `[${cell.startWords}, ${cell.endWords})`),
-    formatMoment(cell.from),
+    rangeName(cell),
     cell.leader === 0 ? say.heat.noLeader : say.heat.ledBy(cell.leader),
     say.heat.perSecond(rateWords(cell.regionWrites)),
     cell.lagMs < 0 ? say.heat.notCaptured : say.heat.age(age(cell.lagMs)),

@@ -14,6 +14,7 @@ export const KEYS: readonly (readonly [readonly string[], keyof Strings['guide']
   [['D'], 'right'],
   [['Shift A', 'Shift ←'], 'farLeft'],
   [['Shift D', 'Shift →'], 'farRight'],
+  [['3', 'Shift ←'], 'range'],
   [['W'], 'faster'],
   [['S'], 'slower'],
   [['Home'], 'home'],

@@ -1,3 +1,4 @@
+import { P99_MIN_COUNT } from '../../model/range.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { say } from '../strings/index.ts';
 import { sidesOf } from '../subjects/sides.ts';
@@ -34,7 +35,7 @@ export function rowsOf(design: DesignId, sides: readonly Side[]): DesignRow[] {
   // The latency of the writes that are left would look healthy.
   const writes = sides.some(({ figures }) => figures.failedWrites > 0)
     ? row(say.story.table.failed, 'failedWrites')
-    : row(words.writeP99, 'writeP99Ms');
+    : row(nameOfP99(sides), 'writeP99Ms');
   const medianLag = row(words.usualLag, 'medianLagMs');
   const crossZone = row(words.crossZone, 'crossZoneBytes');
   switch (design) {
@@ -49,6 +50,12 @@ export function rowsOf(design: DesignId, sides: readonly Side[]): DesignRow[] {
     case 'partial-checkpoints':
       return [viewsRow(sides), row(nameOfAge(sides), 'othersAgeMs'), row(words.logKept, 'logKeptBytes')];
   }
+}
+
+function nameOfP99([own]: readonly Side[]): string {
+  const writes = own?.figures.writes ?? 0;
+  const words = say.designs.rows;
+  return writes > 0 && writes < P99_MIN_COUNT ? words.fewWrites(writes) : words.writeP99;
 }
 
 function nameOfLoss([own]: readonly Side[]): string {

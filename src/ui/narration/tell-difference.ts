@@ -30,16 +30,17 @@ function listOf(effects: readonly Effect[]): string {
   return words.list(left > 0 ? [...clauses, words.more(left)] : clauses);
 }
 
-function clauseOf({ figure, subject, a, b }: Effect): string {
+function clauseOf({ figure, subject, a, b, isUsual }: Effect): string {
   const words = say.difference;
   switch (figure) {
     case 'lag':
     case 'violation':
     case 'viewsRestarted':
       return words[figure](subject ?? '', b, a);
+    case 'latency':
+      return words[isUsual === true ? 'usualLatency' : 'latency'](b, a);
     case 'withoutService':
     case 'failedWrites':
-    case 'latency':
     case 'lost':
     case 'crossZoneBytes':
       return words[figure](b, a);

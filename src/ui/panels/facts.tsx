@@ -2,7 +2,7 @@ import type { CSSProperties } from 'react';
 import type { Inspection, InspectionFact } from '../../model/inspection.ts';
 import { findTerm } from '../glossary/split.ts';
 import { Term } from '../glossary/term.tsx';
-import { tell } from '../strings/index.ts';
+import { say, tell } from '../strings/index.ts';
 
 type Fact = InspectionFact<string>;
 
@@ -12,6 +12,8 @@ const TEXT_MIN = 90;
 const PHRASE_MIN = 26;
 /** A longer list would end well below the dock's edge. */
 const COLUMN_ROWS = 6;
+/** Scripts know these labels, so their range is in a tooltip. */
+const RATES = ['writesPerSecond', 'readsPerSecond', 'rowsPerSecond'] as const;
 
 /** The groups of facts, as items of the inspector's grid. A value that differs from the one `before` is marked. */
 export function Facts({
@@ -53,9 +55,10 @@ export function Facts({
 
 function Row({ fact, was = fact.value }: { fact: Fact; was: string | undefined }) {
   const isText = fact.value.length > TEXT_MIN;
+  const isRate = RATES.some((label) => tell(['inspect.label', label]) === fact.name);
   const term = findTerm(fact.term) ?? findTerm(fact.name);
   return (
-    <dd data-text={isText || undefined}>
+    <dd data-text={isText || undefined} title={isRate ? say.range.lastSeconds(1) : undefined}>
       <span className="text-ink-3">{term === null ? fact.name : <Term id={term}>{fact.name}</Term>}</span>
       <span
         className={`${isText ? 'num' : ''} ${was === fact.value ? 'text-ink' : 'font-semibold text-accent'}`}

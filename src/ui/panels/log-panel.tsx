@@ -6,6 +6,8 @@ import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { isAddedTo } from '../../scenario/document/commands.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
 import { asLine } from '../base/server-name.ts';
+import { rangeName } from '../narration/range-table.ts';
+import { selectRange } from '../state/range.ts';
 import type { UiState } from '../state/store.ts';
 import { count } from '../strings/format.ts';
 import { refTo, stillThere } from '../base/refs.ts';
@@ -23,8 +25,12 @@ export function LogPanel() {
   const lines = log?.lines ?? [];
   const lastN = lines.at(-1)?.record.n ?? -1;
   const commandN = lines.findLast(({ record }) => record.event.kind === 'command.applied')?.record.n;
-  const startsAt = useUi(({ logFilter, playing }) => (logFilter.showsAll || playing ? undefined : commandN));
-  // Only a new last line scrolls: reading back must not be disturbed. What matters is read from the newest command on.
+  const firstN = lines[0]?.record.n;
+  const startsAt = useUi(({ logFilter, playing, range }) => {
+    if (range !== null) return firstN;
+    return logFilter.showsAll || playing ? undefined : commandN;
+  });
+  // Only a new last line scrolls: reading back must not be disturbed. What matters is read from the newest command on, and a range from its start.
   useEffect(() => {
     const first = scroller.current?.querySelector<HTMLElement>(`[data-line="${startsAt}"]`);
     if (lastN >= 0) scroller.current?.scrollTo({ top: first?.offsetTop ?? scroller.current.scrollHeight });
@@ -98,9 +104,10 @@ function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiStat
 
 function Filters() {
   const { controller } = usePage();
-  const { matched, filter } = useUi((state) => ({
+  const { matched, filter, range } = useUi((state) => ({
     matched: state.log?.matched ?? 0,
     filter: state.logFilter,
+    range: state.range,
   }));
   const words = say.log;
   return (
@@ -116,6 +123,18 @@ function Filters() {
         ]}
       />
       <Narrowing all={words.wholeCluster} />
+      {range !== null && (
+        <span className="chips">
+          <button
+            type="button"
+            aria-pressed
+            title={say.range.clear}
+            onClick={() => selectRange(controller, null)}
+          >
+            {rangeName(range)} ×
+          </button>
+        </span>
+      )}
       <select
         aria-label={words.families}
         value={filter.family}

@@ -34,6 +34,7 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
         );
         return (
           <g key={process}>
+            {rowsPerS !== undefined && <title>{say.range.rowRate(count(rowsPerS))}</title>}
             <Box {...box} tone={health === 'up' ? 'band' : 'dead'} round={8} />
             <Text x={0} y={box.y + box.h / 2 - (role === '' ? 0 : 0.55 * em)} tone="ink" isBold>
               {nameOf(process)}

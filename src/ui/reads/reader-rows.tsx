@@ -76,7 +76,9 @@ function Pill({ reader, pill, frame, layout, lit }: RowProps & PlacedReader) {
     >
       <span style={tint(reader)}>
         <b className="truncate">{shownName}</b>
-        {left >= stateW && <small>{state}</small>}
+        {left >= stateW && (
+          <small title={reader.state === 'answered' ? say.range.lastSeconds(2) : undefined}>{state}</small>
+        )}
         {left > 0 && <ChevronDown size={13} aria-hidden="true" />}
       </span>
     </Spot>
@@ -155,7 +157,7 @@ function Bill({ reader: { typical, history }, isRoomy }: { reader: Reader; isRoo
     <>
       <b>${usd(rates.usdPerMonth)}</b>
       <span>{say.reads.costs.month}</span>
-      {isRoomy && <small>· {bytesPerS(rates.crossAzBytesPerS)}</small>}
+      {isRoomy && <small title={say.range.lastSeconds(2)}>· {bytesPerS(rates.crossAzBytesPerS)}</small>}
     </>
   );
 }

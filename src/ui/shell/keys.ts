@@ -6,6 +6,7 @@ import { brokenRuleOf, hidesRun } from '../state/screen.ts';
 import type { Page } from '../state/page.ts';
 import { redo, undo } from '../state/command-edits.ts';
 import { selectMessage } from '../state/messages.ts';
+import { selectRange } from '../state/range.ts';
 import { showTool, showView, toggleDock } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
@@ -75,9 +76,10 @@ export function installKeys(page: Page): () => void {
     },
     Escape: (event) => {
       if (busy(event) || hidesRun(store.getState().screen)) return;
-      const { screen, selection } = store.getState();
+      const { screen, selection, range } = store.getState();
       if (brokenRuleOf(screen) !== null) showBroken(store, null);
       else if (selection !== null) controller.select(null);
+      else if (range !== null) selectRange(controller, null);
       else showTool(controller, null);
     },
   });

@@ -15,6 +15,9 @@ const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
 const RECOVERY_LEAST_PX = 270;
 /** A head and three rows, with the space above them. */
 const TABLE_LEAST_PX = 76;
+/** The table of a selected range: a head, up to six rows and a note, with the space above them. */
+const RANGE_TABLE_PX = 122;
+const RANGE_BUTTONS_PX = 30;
 /** A chart below the stage, with the space above it. */
 const CHART_LEAST_PX = 136;
 /** Two clusters of four views, with their chart. */
@@ -55,6 +58,8 @@ export interface Parts {
   readonly shrinks?: boolean;
   /** A table of results stands below the chart, however few rows the captures have. */
   readonly hasTable?: boolean;
+  /** A range is selected, and its table gets room below the chart wherever that stands. */
+  readonly hasRange?: boolean;
   /** The upstream cluster is lost, and its servers fold into the row of the switch. */
   readonly isLost?: boolean;
   /** Rows and pictures are as low as they can be. */
@@ -138,6 +143,8 @@ export interface StageLayout<S = StoreRow> {
   /** Above the chart and below it; null where there is no room. */
   readonly aboveChart: Rect | null;
   readonly belowChart: Rect | null;
+  /** A row for the buttons of a range, where the plots are too small to hold them. */
+  readonly rangeButtons?: Rect;
 }
 
 /** What both sides of the stage are laid out by. */
@@ -162,6 +169,21 @@ export function layoutStage<S extends Placed>(
   pageUnit: number,
   parts: Parts,
 ): StageLayout<S> {
+  const layout = fitStage(cluster, size, isPhone, pageUnit, parts);
+  if (parts.hasRange !== true || !layout.hasChart || !layout.isStacked) return layout;
+  // A phone has no room to spare, so the stage grows and scrolls.
+  const rangeButtons = rect(0, layout.height + 2, size.w, RANGE_BUTTONS_PX);
+  const belowChart = rect(0, rangeButtons.y + rangeButtons.h, size.w, RANGE_TABLE_PX - 6);
+  return { ...layout, rangeButtons, belowChart, height: belowChart.y + belowChart.h };
+}
+
+function fitStage<S extends Placed>(
+  cluster: Cluster<S>,
+  size: Size,
+  isPhone: boolean,
+  pageUnit: number,
+  parts: Parts,
+): StageLayout<S> {
   const unit = unitOf(size, pageUnit, parts);
   if (parts.hasBoard === true) return layoutBoard(size, isPhone, unit, parts);
   let layout = layoutParts(cluster, size, isPhone, unit, parts);
@@ -177,7 +199,7 @@ export function layoutStage<S extends Placed>(
   }
   // On a phone, what a disaster would lose matters more than the rows of the captures.
   if (isPhone && parts.chart === 'rpo' && parts.hidesSink !== true && layout.height > size.h)
-    return layoutStage(cluster, size, isPhone, unit, { ...parts, hidesSink: true });
+    return fitStage(cluster, size, isPhone, unit, { ...parts, hidesSink: true });
   for (const fewer of parts.shrinks === true ? fewerParts(parts, isPhone) : [])
     if (layout.height > size.h || isRecoverySqueezed(layout))
       layout = layoutParts(cluster, size, isPhone, unit, fewer);
@@ -339,7 +361,7 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
   const { hasLedger = false, txnStripH = 0 } = parts;
   const sinkH = hasSink(parts) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0;
   // Beside a tide, the table has only the height of the rows below that.
-  const tableH = parts.hasTable === true && isShared && !hasSubject && !isStacked ? TABLE_LEAST_PX : 0;
+  const tableH = isShared && !hasSubject && !isStacked ? leastTableHeight(parts) : 0;
   return {
     ledgerH: hasLedger ? px(txnStripH === 0 ? 84 : 66, 62) : 0,
     stripH: txnStripH === 0 ? 0 : px(txnStripH + 8, txnStripH * (isStacked ? 1 : 0.82) + 8),
@@ -351,6 +373,11 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
     spareH: Math.max(0, tableH - sinkH),
     gap: hasSwitch ? gaps.switched : Number(isShared && parts.hidesCluster !== true) * gaps.plain,
   };
+}
+
+function leastTableHeight({ hasRange = false, hasTable = false }: Parts): number {
+  if (hasRange) return RANGE_TABLE_PX;
+  return hasTable ? TABLE_LEAST_PX : 0;
 }
 
 function topHeights(px: Room['px'], { hidesCluster, hidesRegions, hasPd, isLost }: Parts) {
@@ -481,7 +508,8 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   const x = stageW + px(68, 50);
   const titleH = px(32, 22);
   const top = parts.hasBoard === true ? titleH - px(6, 2) : Math.max(header.y, client.h) + titleH;
-  const ownTableH = h >= (parts.hasTable === true ? 260 : 440) ? px(112, TABLE_LEAST_PX) : 0;
+  const hasRoom = parts.hasRange === true || h >= (parts.hasTable === true ? 260 : 440);
+  const ownTableH = hasRoom ? px(112, Math.max(TABLE_LEAST_PX, leastTableHeight(parts))) : 0;
   // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve. The latency then needs the zones' height.
   const [latencyH, trackH, tableH] =
     tide === null || parts.hidesCluster === true

@@ -18,7 +18,10 @@ export interface TimeWindow {
   readonly to: SimTime;
 }
 
-type Known = Pick<UiState, 'scenario' | 'episode' | 'experiment' | 'showsWholeRun' | 'showsEnding' | 'frame'>;
+type Known = Pick<
+  UiState,
+  'scenario' | 'episode' | 'experiment' | 'showsWholeRun' | 'zoom' | 'hasStoryEnded' | 'frame'
+>;
 
 export function usualUs({ scenario }: Known): number {
   const usual = clamp(VIEWER_US * (scenario?.rate ?? 1), US_PER_S, 30 * US_PER_S);
@@ -27,8 +30,8 @@ export function usualUs({ scenario }: Known): number {
 }
 
 /** An ending speaks of the whole run, unless that has gone on for long after its story. */
-function isWhole({ showsWholeRun, showsEnding, frame }: Known, now: SimTime): boolean {
-  return showsWholeRun || (showsEnding && (frame?.run !== 'running' || now <= SERIES_US));
+function isWhole({ showsWholeRun, hasStoryEnded, frame }: Known, now: SimTime): boolean {
+  return showsWholeRun || (hasStoryEnded && (frame?.run !== 'running' || now <= SERIES_US));
 }
 
 /** Until when the stage and the chart mark an episode: for a while after its closing sentence. */
@@ -38,6 +41,7 @@ export function markedUntil(known: Known): SimTime {
 
 /** How much of the past the chart shows. It stretches to keep an episode in sight, and shrinks back afterwards. */
 export function pastShownUs(known: Known, now: SimTime): number {
+  if (known.zoom !== null) return known.zoom.to - known.zoom.from;
   const usual = usualUs(known);
   if (isWhole(known, now)) return Math.max(usual, now);
   if (known.episode === null) return usual;
@@ -45,8 +49,14 @@ export function pastShownUs(known: Known, now: SimTime): number {
   return clamp(end - known.episode.from + usual / 4 - (now - end), usual, 6 * usual);
 }
 
-export function windowOf(pastUs: number, now: SimTime): TimeWindow {
-  const from = Math.max(0, now - pastUs);
+/** Where the past that the chart shows begins, which may be before time 0. A zoomed chart stands still while the playhead is in its range. */
+export function shownFrom(known: Known, now: SimTime, pastUs = pastShownUs(known, now)): SimTime {
+  const { zoom } = known;
+  return (zoom !== null && zoom.from <= now && now <= zoom.to ? zoom.to : now) - pastUs;
+}
+
+export function windowOf(known: Known, now: SimTime, pastUs = pastShownUs(known, now)): TimeWindow {
+  const from = Math.max(0, shownFrom(known, now, pastUs));
   return { from, to: from + pastUs / PLAYHEAD_SHARE };
 }
 

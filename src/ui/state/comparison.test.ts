@@ -51,6 +51,10 @@ class FakeEngine implements SpareEngine {
     throw new Error('a comparison rewrites no run');
   }
 
+  measureRange(): never {
+    throw new Error('a range is measured after the comparison');
+  }
+
   summary(): never {
     throw new Error('a comparison reads reports');
   }
@@ -119,7 +123,7 @@ function starting(...engines: FakeEngine[]): () => SpareEngine {
   return () => must(engines[next++], 'engine');
 }
 
-it('runs both to the same moment, past any violation, and ends both engines', async () => {
+it('runs both to the same moment, past any violation, and keeps both engines for measuring ranges', async () => {
   const engines = [new FakeEngine(), new FakeEngine()] as const;
   const heard: number[] = [];
   const docs = { a: { ...scenario, stopOnViolation: true }, b: { ...scenario, id: 'other' } };
@@ -132,7 +136,7 @@ it('runs both to the same moment, past any violation, and ends both engines', as
     ],
   );
   expect(engines.map((engine) => engine.loaded?.stopOnViolation)).toEqual([false, false]);
-  expect(engines.every((engine) => engine.closed > 0)).toBe(true);
+  expect(engines.map((engine) => engine.closed)).toEqual([0, 0]);
   expect(both.value.effects).toEqual([EFFECT]);
   expect(heard.at(-1)).toBe(1);
   expect(heard.toSorted((a, b) => a - b)).toEqual(heard);

@@ -14,6 +14,7 @@ export interface Side {
   readonly scenario: ScenarioDoc;
   readonly series: SeriesWindow;
   readonly report: Report;
+  readonly measureRange: SpareEngine['measureRange'];
 }
 
 export interface Sides {
@@ -29,7 +30,8 @@ const POINTS = 240;
 
 /**
  * Runs two documents up to `to`, each in an engine of its own and at the same time. `progress` hears how much is done,
- * 0 … 1, before both are repeated to rule out chance. It fails if its engines are closed.
+ * 0 … 1, before both are repeated to rule out chance. It fails if its engines are closed. If it succeeds they stay open, so that
+ * any range can be measured, and their owner closes them.
  */
 export async function compareRuns(
   startEngine: () => SpareEngine,
@@ -54,19 +56,20 @@ export async function compareRuns(
     // Once a report is there, so are the measurements.
     const report = await engine.report();
     const series = must(await engine.series(0, to, POINTS), 'series of a run that has ended');
-    return ok({ scenario, series, report });
+    return ok({ scenario, series, report, measureRange: engine.measureRange });
   };
-  try {
+  const compare = async (): Promise<Result<Sides>> => {
     const [a, b] = await Promise.all([side(0, scenarios.a), side(1, scenarios.b)]);
     if (!a.ok) return a;
     if (!b.ok) return b;
     const effects = must(await effectsBetween(engines[0], [compared(a.value), compared(b.value)]), 'effects');
     return effects.ok ? ok({ a: a.value, b: b.value, effects: effects.value }) : effects;
-  } catch (error) {
-    return fail(error instanceof Error ? error.message : String(error));
-  } finally {
-    for (const engine of engines) engine.close();
-  }
+  };
+  const sides = await compare().catch((error: unknown) =>
+    fail(error instanceof Error ? error.message : String(error)),
+  );
+  if (!sides.ok) for (const engine of engines) engine.close();
+  return sides;
 }
 
 function compared({ scenario, report: { checks, outcome } }: Side) {

@@ -2,6 +2,7 @@ import type { Action } from '../../model/command.ts';
 import type { Frame, RegionRow } from '../../model/frame.ts';
 import type { EntityRef, Inspection } from '../../model/inspection.ts';
 import type { LogWindow } from '../../model/log.ts';
+import type { RangeTable, TimeRange } from '../../model/range.ts';
 import type { MarkRow, SeriesWindow } from '../../model/series.ts';
 import type { CaptionTimes, ExperimentState, FollowedWrite, OwnWrite } from '../../model/experiment.ts';
 import type { JournalWindow, RaftMessageRow } from '../../model/journal.ts';
@@ -16,6 +17,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { NO_CHOICES, type Choices } from '../../scenario/link/choices.ts';
 import type { TraceWindow } from '../../worker/protocol.ts';
+import type { Sides } from './comparison.ts';
 import type { ArrowSpot } from './messages.ts';
 import type { Draft } from './timeline-flags.ts';
 import type { TimeWindow } from './chart-window.ts';
@@ -36,6 +38,11 @@ export interface Notice {
   /** A link to How it works follows the text. */
   readonly leadsTo?: DesignId | undefined;
 }
+
+export type VariantProgress =
+  | { readonly stage: 'running'; readonly done: number }
+  | { readonly stage: 'failed'; readonly error: string }
+  | { readonly stage: 'done'; readonly sides: Sides; readonly to: SimTime };
 
 /**
  * What the page knows of its open run. It is replaced whole when another run opens. `frame`, `cursor` and `newest` change on every
@@ -86,8 +93,11 @@ export interface RunState extends Choices {
   /** A design's run beside its baseline, as last measured; and whether that is being done now. */
   readonly comparison: Compared | null;
   readonly isComparing: boolean;
-  /** The measurements of the variant that this run is compared with. */
-  readonly variant: SeriesWindow | null;
+  /** The comparison with a variant of this run. `until` is its end as it was typed. */
+  readonly variant: (VariantProgress & { readonly until: string; readonly stop: () => void }) | null;
+  /** The range that is being dragged over the chart, and the figures of the one that is selected. */
+  readonly draggedRange: TimeRange | null;
+  readonly rangeTable: RangeTable | null;
   readonly heat: HeatWindow | null;
   /** The piece of the run that the space-time diagram draws. */
   readonly spaceTime: SpaceTime | null;
@@ -172,6 +182,8 @@ export const NO_RUN: RunState = {
   comparison: null,
   isComparing: false,
   variant: null,
+  draggedRange: null,
+  rangeTable: null,
   heat: null,
   spaceTime: null,
   log: null,

@@ -44,8 +44,8 @@ export interface UiState extends RunState {
   /** The engine has been at one thing for a while, and nothing else moves. */
   readonly working: boolean;
   readonly isFocused: boolean;
-  /** The story's ending is shown, and with it the whole run. */
-  readonly showsEnding: boolean;
+  /** The story has been told to its end, so the chart shows the whole run. */
+  readonly hasStoryEnded: boolean;
   readonly familiesOff: readonly FlightFamily[];
   readonly diagram: DiagramState;
   readonly heatBy: HeatBy;
@@ -106,7 +106,7 @@ export const INITIAL: UiState = {
   playing: false,
   working: false,
   isFocused: true,
-  showsEnding: false,
+  hasStoryEnded: false,
   familiesOff: [],
   tool: null,
   lastTool: 'log',

@@ -181,6 +181,10 @@ class FakeEngine implements EngineCalls {
     return Promise.resolve(NO_SERIES);
   }
 
+  measureRange() {
+    return Promise.reject(new Error('no range is selected'));
+  }
+
   summary() {
     return Promise.reject(new Error('no design is open'));
   }

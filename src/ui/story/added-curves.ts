@@ -1,20 +1,26 @@
 import type { LineId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
-import { US_PER_MS } from '../../model/time.ts';
+import { formatDuration, US_PER_MS } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
-import type { Stroke } from '../base/pen.ts';
 import type { PlotLayer, Sample } from '../chart/chart.ts';
 import type { AddedCurve } from '../chart/series-style.ts';
 import { curvesOnOffer } from '../chart/series-style.ts';
 import { measuredIn } from '../chart/series.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { text } from '../chart/shapes.ts';
+import { rangeName } from '../narration/range-table.ts';
 import type { PaintContext } from '../stage/scene.ts';
+import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
+
+function variantSeriesOf({ variant }: UiState): SeriesWindow | null {
+  return variant?.stage === 'done' ? variant.sides.b.series : null;
+}
 
 /** The curves that were added to one plot. A variant is compared by its 99th percentile, so that is added too. */
 export function addedCurves({ state, colours }: PaintContext, plot: AddedCurve['plot']): AddedCurve[] {
-  const { series, seriesOn, variant } = state;
+  const { series, seriesOn } = state;
+  const variant = variantSeriesOf(state);
   if (seriesOn.length === 0 && variant === null) return [];
   const isOn = (id: LineId) => seriesOn.includes(id) || (variant !== null && id === 'write-p99');
   return curvesOnOffer(series, colours).filter((curve) => curve.plot === plot && isOn(curve.id));
@@ -26,27 +32,40 @@ export function addedLayers(
   plot: AddedCurve['plot'],
   from: SimTime,
 ): Extract<PlotLayer, { is: 'line' }>[] {
-  const {
-    state: { series, variant },
-    colours,
-    now,
-  } = context;
-  const lineOf = (of: SeriesWindow, id: LineId, stroke: Stroke) => ({
+  const { state, colours, now } = context;
+  const [{ series }, variant] = [state, variantSeriesOf(state)];
+  const lineOf = (of: SeriesWindow, { id, name, stroke }: Omit<AddedCurve, 'plot'>) => ({
     is: 'line' as const,
     ...stroke,
+    // A point stands for a short interval, which may hold a single write.
+    describe: ({ at, value }: Sample) =>
+      `${say.range.reading(name, formatDuration(value))}\n${rangeName({ from: at - of.bucketUs / 2, to: at + of.bucketUs / 2 })}`,
     bucketUs: of.bucketUs,
     samples: measuredIn(of, id).flatMap(({ at, value }) =>
       at > from - of.bucketUs && at <= now ? [{ at, value: value * US_PER_MS }] : [],
     ),
   });
   const curves = addedCurves(context, plot);
-  const own = series === null ? [] : curves.map(({ id, stroke }) => lineOf(series, id, stroke));
+  const own = series === null ? [] : curves.map((curve) => lineOf(series, curve));
   if (variant === null) return own;
-  const lag = plot === 'lag' ? [{ id: 'checkpoint-lag', stroke: { colour: colours.deep } } as const] : [];
+  const lag =
+    plot === 'lag'
+      ? [
+          {
+            id: 'checkpoint-lag',
+            name: say.series['checkpoint-lag'],
+            stroke: { colour: colours.deep },
+          } as const,
+        ]
+      : [];
   return [
     ...own,
-    ...[...curves, ...lag].map(({ id, stroke }) =>
-      lineOf(variant, id, { ...stroke, width: 2, dashes: [5, 4] }),
+    ...[...curves, ...lag].map(({ id, name, stroke }) =>
+      lineOf(variant, {
+        id,
+        name: say.range.otherRun(name),
+        stroke: { ...stroke, width: 2, dashes: [5, 4] },
+      }),
     ),
   ];
 }
@@ -63,7 +82,7 @@ export function highestOf(layers: readonly { readonly samples: readonly Sample[]
 export function addedKey(context: PaintContext, plot: AddedCurve['plot'], box: Rect, y: number): Shape[] {
   const { colours, state } = context;
   const names = addedCurves(context, plot).map(({ name, stroke }) => ({ name, colour: stroke.colour }));
-  if (plot === 'latency' && state.variant !== null)
+  if (plot === 'latency' && variantSeriesOf(state) !== null)
     names.push({ name: say.latency.variant, colour: colours.ink2 });
   return names.flatMap(({ name, colour }, i) =>
     y + 13 * i > box.y + box.h - 24

@@ -1,6 +1,6 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { Suspense, useState } from 'react';
 import type { ExperimentState } from '../../model/experiment.ts';
 import { formatMoment } from '../../model/time.ts';
 import { CardButton } from '../widgets/card-button.tsx';
@@ -17,16 +17,23 @@ import { say } from '../strings/index.ts';
 import { Seeker } from '../chart/seeker.tsx';
 import { place } from '../stage/spot.tsx';
 import type { RowProps } from '../stage/spot.tsx';
-import type { Point } from '../base/geometry.ts';
+import type { Point, Rect } from '../base/geometry.ts';
 import { clicksIn } from '../narration/episode.ts';
 import { clickRows } from '../narration/click-table.ts';
 import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
 import { canExplain, explain, explainSlowestWrite, explainWorstLag } from '../state/explain.ts';
 import { refTo } from '../base/refs.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { Controller } from '../state/controller.ts';
+import type { UiState } from '../state/store.ts';
+import { selectRange } from '../state/range.ts';
+import { ReadoutTip } from './chart-readout.tsx';
 import { FigureName } from './figure-name.tsx';
 import { useCommandName } from './use-command-name.tsx';
 
 const CurvesCard = late(async () => (await import('./curves-card.tsx')).CurvesCard);
+const RangeButtons = late(async () => (await import('./range-controls.tsx')).RangeButtons);
+const SelectedFigures = late(async () => (await import('./range-controls.tsx')).SelectedFigures);
 
 /** An arrow key moves the playhead by this much of the viewer's time, in µs. */
 const KEY_STEP_US = 400_000;
@@ -35,7 +42,7 @@ const STALE_US = 250_000;
 /** A closed experiment that falls this far behind the playhead says which stretch it covers. */
 const OUTDATED_US = 1_000_000;
 
-/** What is not painted of the chart: its timeline as a slider, its title, and figures or a legend below it. */
+/** What is not painted of the chart: its timeline as a slider, the value under the pointer, its title, and figures or a legend below it. */
 export function ChartControls({
   painter,
   legend,
@@ -45,6 +52,8 @@ export function ChartControls({
   const { layout, state, narrative, isMarked, scenario } = props;
   const { latency, lag, panels, timeline, belowChart } = layout;
   const [isChoosing, setChoosing] = useState(false);
+  const [pointer, setPointer] = useState<Point | null>(null);
+  const readout = pointer && store.getState().heldWindow === null ? painter.readoutAt(pointer) : null;
   const top = panels[0] ?? latency;
   const { words: title, ...titlePlace } = titleOf(layout);
   const bottom = Math.max(...[latency, timeline, lag ?? latency].map(({ y, h }) => y + h));
@@ -54,25 +63,7 @@ export function ChartControls({
   const compared = narrative.compares && isMarked && !isStale && !layout.showsReads ? experiment : null;
   const { medianUs, slowestUs } = latenciesIn(state.journal, painter.window.from, state.cursor);
   const { point: pointAt, lineAt, tip } = useCommandName(state, box, painter.window);
-  const pickAt = (point: Point, isTouch: boolean) => {
-    const [write, peak] = [painter.writeAt(point), painter.peakAt(point)];
-    const ref = (peak && refTo.lag(peak)) ?? (write && refTo.write(write));
-    if (ref !== undefined && canExplain(state)) return () => explain(controller, ref);
-    if (write?.op === 'txn') return () => void controller.followTxnOf(write);
-    // A finger cannot hover, and a seek would take what followed the command off the chart.
-    const line = isTouch ? lineAt(point.x, reachOf(layout)) : null;
-    return line === null ? undefined : () => pointAt(line);
-  };
-  const questions = [
-    slowestUs > 0 && {
-      words: say.story.chart.explainSlowest,
-      ask: () => explainSlowestWrite(controller, painter.window.from, cursor),
-    },
-    (state.journal?.lags.length ?? 0) > 0 && {
-      words: say.story.chart.explainLag,
-      ask: () => explainWorstLag(controller, painter.window.from, cursor, null),
-    },
-  ].flatMap((question) => (question === false || !canExplain(state) ? [] : question));
+  const questions = questionsOf(controller, state, painter.window.from, slowestUs > 0);
   return (
     <>
       <Seeker
@@ -85,10 +76,23 @@ export function ChartControls({
         range={{ from: 0, to: state.untilUs }}
         stepUs={KEY_STEP_US * scenario.rate}
         leavesFocus
-        pickAt={pickAt}
-        onPoint={(point) =>
-          pointAt(point === 'playhead' ? 'newest' : point && lineAt(point.x, reachOf(layout)))
-        }
+        pickAt={(point, isTouch) => {
+          // A finger cannot hover, and a seek would take what followed the command off the chart.
+          const line = isTouch ? lineAt(point.x, reachOf(layout)) : null;
+          return (
+            pickOf(controller, state, painter, point) ?? (line === null ? undefined : () => pointAt(line))
+          );
+        }}
+        selecting={{
+          track: timeline,
+          selected: state.range,
+          onDrag: (draggedRange) => store.setState({ draggedRange }),
+          onSelect: (range) => selectRange(controller, range),
+        }}
+        onPoint={(point) => {
+          pointAt(point === 'playhead' ? 'newest' : point && lineAt(point.x, reachOf(layout)));
+          setPointer(point === 'playhead' ? null : point);
+        }}
         onGrab={() => {
           controller.pause();
           store.setState({ heldWindow: painter.window });
@@ -97,12 +101,13 @@ export function ChartControls({
         onSeek={(at) => void controller.seek(at)}
         onRelease={() => store.setState({ heldWindow: null })}
       />
-      {tip}
+      {readout === null ? tip : <ReadoutTip readout={readout} box={box} />}
+      <RangeControls {...props} top={top} />
       {!layout.showsReads && (
         <CardButton
           open={isChoosing}
           setOpen={setChoosing}
-          card={(card) => <CurvesCard {...card} questions={questions} />}
+          card={(card) => <CurvesCard {...card} design={props.design} questions={questions} />}
           className="chart-title"
           title={say.latency.choose}
           style={titlePlace}
@@ -119,12 +124,49 @@ export function ChartControls({
           <AxisSwitch isTradeOff={false} />
         </div>
       )}
-      {belowChart !== null && (
+      {belowChart !== null && state.range === null && (
         <div className="stage-below" style={place(belowChart)}>
           <Below experiment={compared} legend={legend} {...props} />
         </div>
       )}
     </>
+  );
+}
+
+/** What a click on a write or on a peak of the lag does; undefined elsewhere. */
+function pickOf(controller: Controller, state: UiState, painter: StagePainter, point: Point) {
+  const [write, peak] = [painter.writeAt(point), painter.peakAt(point)];
+  const ref = (peak && refTo.lag(peak)) ?? (write && refTo.write(write));
+  if (ref !== undefined && canExplain(state)) return () => explain(controller, ref);
+  return write?.op === 'txn' ? () => void controller.followTxnOf(write) : undefined;
+}
+
+/** What the chart's card offers to explain, between `from` and the playhead. */
+function questionsOf(controller: Controller, state: UiState, from: SimTime, hasWrites: boolean) {
+  return [
+    hasWrites && {
+      words: say.story.chart.explainSlowest,
+      ask: () => explainSlowestWrite(controller, from, state.cursor),
+    },
+    (state.journal?.lags.length ?? 0) > 0 && {
+      words: say.story.chart.explainLag,
+      ask: () => explainWorstLag(controller, from, state.cursor, null),
+    },
+  ].flatMap((question) => (question === false || !canExplain(state) ? [] : question));
+}
+
+/** The buttons of a selected or zoomed range, by default in the `top` plot, and the range's table. */
+function RangeControls({ layout, state: { range, zoom }, design, top }: RowProps & { top: Rect }) {
+  if (range === null && zoom === null) return null;
+  return (
+    <Suspense fallback={null}>
+      <RangeButtons box={layout.rangeButtons ?? top} />
+      {range !== null && layout.belowChart !== null && (
+        <div className="stage-below" style={place(layout.belowChart)}>
+          <SelectedFigures range={range} design={design} hasReads={layout.showsReads} />
+        </div>
+      )}
+    </Suspense>
   );
 }
 

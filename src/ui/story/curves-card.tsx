@@ -1,14 +1,19 @@
+import { useEffect, useState } from 'react';
+import { RANGE_MIN_US, type RangeFigures } from '../../model/range.ts';
 import type { LineId } from '../../model/series.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
 import { PHONE_PX } from '../base/geometry.ts';
 import { LineKey } from '../chart/line-key.tsx';
 import { curvesOnOffer, isAge } from '../chart/series-style.ts';
-import { valueAt } from '../chart/series.ts';
 import { useColours } from '../chart/use-colours.ts';
+import { rangeName } from '../narration/range-table.ts';
+import { windowOf } from '../state/chart-window.ts';
+import { selectRange } from '../state/range.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { offersTradeOff, showsAxisSwitch } from '../state/trade-off.ts';
-import { ms } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { CardPlace } from '../widgets/card-button.tsx';
+import { FiguresTable } from '../widgets/figures-table.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { AxisSwitch } from './axis-switch.tsx';
 
@@ -17,21 +22,24 @@ interface Question {
   readonly ask: () => Promise<void>;
 }
 
-/** What can be added to the chart, each with its value at the playhead. */
-export function CurvesCard({ questions, ...place }: CardPlace & { questions: readonly Question[] }) {
+/** The card leaves the labels of the chart's axis in view. */
+const AXIS_PX = 56;
+
+interface Props extends CardPlace {
+  readonly design: DesignId | null;
+  readonly questions: readonly Question[];
+}
+
+/** The figures of what the chart shows, and the curves that can be added to it. */
+export function CurvesCard({ design, questions, ...place }: Props) {
   const { store } = usePage();
   const colours = useColours();
-  const { series, seriesOn, showsWholeRun, at } = useUi((state) => ({
+  const { series, seriesOn, showsWholeRun } = useUi((state) => ({
     series: state.series,
     seriesOn: state.seriesOn,
     showsWholeRun: state.showsWholeRun,
-    at: state.shownAt,
   }));
   const hasTradeOff = useUi((state) => offersTradeOff(state) && !showsAxisSwitch(state, true));
-  const figure = (id: LineId, format: (value: number) => string) => {
-    const value = series === null ? Number.NaN : valueAt(series, id, at);
-    return Number.isNaN(value) ? say.latency.none : format(value);
-  };
   const toggle = (id: LineId) =>
     store.setState({
       seriesOn: seriesOn.includes(id) ? seriesOn.filter((other) => other !== id) : [...seriesOn, id],
@@ -41,7 +49,7 @@ export function CurvesCard({ questions, ...place }: CardPlace & { questions: rea
     <FloatingCard
       {...place}
       label={say.latency.choose}
-      side={window.innerWidth > PHONE_PX ? 'left' : 'top'}
+      {...(window.innerWidth > PHONE_PX ? { side: 'left', gapPx: AXIS_PX } : { side: 'top' })}
       align="start"
       className="max-h-(--radix-popover-content-available-height) w-[270px] overflow-y-auto px-3 py-2 text-xs"
     >
@@ -50,12 +58,12 @@ export function CurvesCard({ questions, ...place }: CardPlace & { questions: rea
           <AxisSwitch isTradeOff={false} />
         </div>
       )}
+      <ShownFigures design={design} onSelect={place.onClose} />
       {curvesOnOffer(series, colours).map(({ id, name, stroke }) => (
         <label key={id} className={row} title={isAge(id) ? say.streams.age(name) : say.seriesLong[id]}>
           <input type="checkbox" checked={seriesOn.includes(id)} onChange={() => toggle(id)} />
           <LineKey stroke={stroke} length={18} />
           <span className="flex-1">{name}</span>
-          <span className="num text-2xs text-ink-2">{figure(id, ms)}</span>
         </label>
       ))}
       <label className={`${row} mt-1 border-t border-hairline pt-1`}>
@@ -66,11 +74,6 @@ export function CurvesCard({ questions, ...place }: CardPlace & { questions: rea
         />
         {say.latency.wholeRun}
       </label>
-      <p className="num text-2xs text-ink-2">
-        {(['write-qps', 'read-qps'] as const)
-          .map((id) => `${figure(id, (perS) => perS.toFixed(perS < 10 ? 1 : 0))} ${say.series[id]}`)
-          .join(' · ')}
-      </p>
       {questions.map(({ words, ask }) => (
         <button
           key={words}
@@ -85,5 +88,40 @@ export function CurvesCard({ questions, ...place }: CardPlace & { questions: rea
         </button>
       ))}
     </FloatingCard>
+  );
+}
+
+/** The figures from the chart's left edge to the playhead. Selecting that range needs no drag. */
+function ShownFigures({ design, onSelect }: { design: DesignId | null; onSelect: () => void }) {
+  const { controller, crashed } = usePage();
+  const { from, to } = useUi((state) => {
+    const inMs = (at: number) => Math.floor(at / RANGE_MIN_US) * RANGE_MIN_US;
+    return { from: inMs(windowOf(state, state.shownAt).from), to: inMs(state.shownAt) };
+  });
+  const [figures, setFigures] = useState<RangeFigures | null>(null);
+  useEffect(() => {
+    controller.ask((engine) => engine.measureRange({ from, to })).then(setFigures, crashed);
+  }, [controller, crashed, from, to]);
+  if (figures === null || figures.to - figures.from < RANGE_MIN_US) return null;
+  const select = () => {
+    onSelect();
+    controller.pause();
+    selectRange(controller, { from: figures.from, to: figures.to });
+  };
+  return (
+    <div className="mb-1.5 border-b border-hairline pb-2 text-ink-2">
+      <FiguresTable
+        corner={say.range.inView}
+        columns={[{ head: rangeName(figures), figures }]}
+        design={design}
+        hasReads
+      />
+      <p className="mt-1.5 flex items-center gap-2 text-2xs">
+        <button type="button" className="btn" onClick={select}>
+          {say.range.select}
+        </button>
+        {say.range.hint}
+      </p>
+    </div>
   );
 }

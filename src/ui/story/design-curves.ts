@@ -27,6 +27,7 @@ export interface DesignCurve {
   /** Null: it has no figure. */
   readonly figure: { readonly words: string; readonly meaning: string } | null;
   readonly isFilled: boolean;
+  readonly describe: (sample: Sample) => string;
 }
 
 /** A column from just before `from` up to `now`, each value at the start of its bucket, where it was sampled. */
@@ -74,10 +75,10 @@ export function valuesOf(
 export function curveLayers(curves: readonly DesignCurve[]): PlotLayer[] {
   return curves
     .toReversed()
-    .flatMap(({ samples, gapUs = Infinity, colour, isFilled }): PlotLayer[] => [
+    .flatMap(({ samples, gapUs = Infinity, colour, isFilled, describe }): PlotLayer[] => [
       ...piecesOf(samples, gapUs).flatMap((piece): PlotLayer[] => [
         ...(isFilled ? [{ is: 'area', samples: piece, base: 0, colour, opacity: 0.14 } as const] : []),
-        { is: 'curve', samples: piece, colour, width: 2 },
+        { is: 'curve', samples: piece, colour, width: 2, describe },
       ]),
       { is: 'dots', samples: samples.slice(-1), radius: 3.5, colour },
     ]);

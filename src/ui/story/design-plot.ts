@@ -1,11 +1,12 @@
 import { must } from '../../base/assert.ts';
 import type { SeriesId, SeriesWindow } from '../../model/series.ts';
-import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { formatDuration, US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
 import { lagsUntil } from '../chart/lag.ts';
 import { twinStyle } from '../chart/latency.ts';
+import { describeAs } from '../chart/readout.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
 import { markLayers } from '../chart/stage-notes.ts';
@@ -35,6 +36,8 @@ interface Quantity {
   readonly least: number;
   readonly label: (value: number) => string;
   readonly format: (value: number) => string;
+  /** The format of a value that is pointed at. */
+  readonly exact: (value: number) => string;
 }
 
 /** On a phone the title and the baseline's name stand inside the panel, above the curves. */
@@ -43,7 +46,7 @@ const TITLE_LINE_PX = 19;
 /** Bytes for each write are measured over a second, and say nothing once no write was answered for that long. */
 const GAP_US = US_PER_S;
 
-const AGE = { factor: US_PER_MS, least: US_PER_S, label: seconds, format: tenths };
+const AGE = { factor: US_PER_MS, least: US_PER_S, label: seconds, format: tenths, exact: formatDuration };
 const QUANTITIES: Readonly<Record<Chart, Quantity>> = {
   lag: { column: 'checkpoint-lag', present: 'lagMs', ...AGE },
   rpo: { column: 'data-at-risk', present: 'atRiskMs', ...AGE },
@@ -53,6 +56,7 @@ const QUANTITIES: Readonly<Record<Chart, Quantity>> = {
     least: 500,
     label: (size) => bytes(size).replace('.0', ''),
     format: bytes,
+    exact: (size) => say.range.perWrite(bytes(size)),
   },
 };
 
@@ -72,6 +76,7 @@ export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, 
       colour: isOwn ? colours.deep : colours.ink3,
       figure: value === null ? null : { words: quantity.format(value), meaning },
       isFilled: isOwn,
+      describe: describeAs(meaning || say.designs.charts[chart].title, quantity.exact),
     };
   };
   const curves = [curve(own, true), ...(baseline === undefined ? [] : [curve(baseline, false)])];
@@ -152,5 +157,6 @@ function withoutClick(
   const curve = curveOf(experiment.without.lags, changefeed);
   const samples =
     curve === undefined ? [] : lagsUntil(curve, experiment.without.to).filter(({ at }) => at >= episode.from);
-  return [{ is: 'curve', samples, ...twinStyle(colours), opacity: 0.55 }];
+  const describe = describeAs(say.range.otherRun(say.story.chart.lag));
+  return [{ is: 'curve', samples, ...twinStyle(colours), opacity: 0.55, describe }];
 }

@@ -8,6 +8,7 @@ import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/char
 import { cutAt, lagsUntil } from '../chart/lag.ts';
 import { twinStyle } from '../chart/latency.ts';
 import { yOf } from '../chart/plot.ts';
+import { describeAs } from '../chart/readout.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
@@ -76,8 +77,18 @@ function curveLayers(context: PaintContext, axis: TimeAxis, values: ValueAxis, c
   return [
     { is: 'area', samples, base: Infinity, colour: colours.waterBottom },
     ...twinLayers(context, axis, samples),
-    ...others.map((other) => ({ ...deep, samples: lagsUntil(other, now), width: 0.7 })),
-    { ...deep, samples, width: 2 },
+    ...others.map((other) => ({
+      ...deep,
+      samples: lagsUntil(other, now),
+      width: 0.7,
+      describe: describeAs(other.changefeed),
+    })),
+    {
+      ...deep,
+      samples,
+      width: 2,
+      describe: describeAs(others.length > 0 ? curve.changefeed : say.story.chart.lag),
+    },
     ...worstLayers(context, values, samples),
   ];
 }
@@ -91,7 +102,13 @@ function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[
   const curve = curveOf(without.lags, changefeed);
   if (curve === undefined) return [];
   const samples = cutAt(episode.from, lagsUntil(curve, without.to));
-  const dashed: PlotLayer = { is: 'curve', samples, ...twinStyle(colours), opacity: 0.55 };
+  const dashed: PlotLayer = {
+    is: 'curve',
+    samples,
+    ...twinStyle(colours),
+    opacity: 0.55,
+    describe: describeAs(say.range.otherRun(say.story.chart.lag)),
+  };
   if (!isWorse(effectOn(experiment, 'lag', changefeed))) return [dashed];
   // The other run may end up to a pixel before the playhead.
   const right = xOf(axis, without.to) + 1;

@@ -35,6 +35,9 @@ import type { WriteRow } from '../../model/journal.ts';
 import type { LagId } from '../../model/waterfall.ts';
 import type { Point } from '../base/geometry.ts';
 import { yOf } from '../chart/plot.ts';
+import { readoutAt, type Readout } from '../chart/readout.ts';
+import { rangeLayers } from '../chart/stage-notes.ts';
+import { writeWords } from './chart-readout.tsx';
 import { xOf } from '../chart/time-scale.ts';
 
 export type ReadsPart = typeof import('../reads/part.ts');
@@ -47,6 +50,7 @@ export interface Fetched {
 }
 
 const USUAL_LAG_US = 1_200_000;
+const LINE_REACH_PX = 12;
 
 /** How near a pointer must come to a dot or a line of the chart. */
 export function reachOf({ isStacked }: Scene['layout']): number {
@@ -68,6 +72,8 @@ export class StagePainter {
     readonly plot: Plot;
     readonly axis: TimeAxis;
   } | null = null;
+  /** The plots of the last picture. */
+  private chart: { readonly plots: readonly Plot[]; readonly axis: TimeAxis } | null = null;
   private lagSpots: readonly LagSpot[] = [];
   private readonly arrows = new Arrows();
   private readonly easing = new Easing();
@@ -104,7 +110,7 @@ export class StagePainter {
         state.rate,
       ),
     };
-    const window = state.heldWindow ?? windowOf(ease('past', pastShownUs(state, now)), now);
+    const window = state.heldWindow ?? windowOf(state, now, ease('past', pastShownUs(state, now)));
     this.window = window;
     const { layout } = scene;
     const shown = layout.showsReads ? reads : null;
@@ -133,6 +139,7 @@ export class StagePainter {
         const reachPx = reachOf(layout);
         this.dots =
           plot === undefined ? null : { writes: state.journal?.writes ?? [], now, reachPx, plot, axis };
+        this.chart = { plots, axis };
         return txns === null || shown !== null ? plots : txns.withTxnLayers(context, axis, plots);
       });
   }
@@ -149,6 +156,15 @@ export class StagePainter {
     return writes
       .filter((write) => write.at <= now && distanceOf(write) <= reachPx)
       .sort((a, b) => distanceOf(a) - distanceOf(b))[0];
+  }
+
+  /** The value at a point of the stage: that of a write's dot, or else of a line. */
+  readoutAt(point: Point): Readout | null {
+    const [write, { dots, chart }] = [this.writeAt(point), this];
+    if (write === undefined || dots === null)
+      return chart && readoutAt(chart.plots, chart.axis, point, LINE_REACH_PX);
+    const { at, value } = endOf(write, dots.now);
+    return { x: xOf(dots.axis, at), y: yOf(dots.plot, value), words: writeWords(write, dots.now) };
   }
 
   /** The spike of lag whose peak or label is at a point of the stage. */
@@ -231,7 +247,8 @@ function paintChart(
   ]);
   const avoids = [...boxes, ...costs.boxes];
   const cursor = { at: now, colour: colours.ink, width: 1.3, avoids };
-  paintShapes(context, shapesOf({ plots: placed, axis, cursor }, colours));
+  const shaded = placed.map((plot) => ({ ...plot, layers: [...rangeLayers(context), ...plot.layers] }));
+  paintShapes(context, shapesOf({ plots: shaded, axis, cursor }, colours));
   paintShapes(context, costs.shapes);
   return costs.spots;
 }

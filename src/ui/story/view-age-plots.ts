@@ -4,6 +4,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { Plot, TimeAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
+import { describeAs } from '../chart/readout.ts';
 import { text } from '../chart/shapes.ts';
 import { markLayers } from '../chart/stage-notes.ts';
 import type { PaintContext } from '../stage/scene.ts';
@@ -97,7 +98,13 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
     const past = [...oldest].map(([at, value]) => ({ at, value })).sort((a, b) => a.at - b.at);
     const value = Math.max(...ages);
     return [
-      { samples: [...past, { at: now, value }], colour, figure: { words: tenths(value), meaning }, isFilled },
+      {
+        samples: [...past, { at: now, value }],
+        colour,
+        figure: { words: tenths(value), meaning },
+        isFilled,
+        describe: describeAs(meaning),
+      },
     ];
   };
   const troubled = stream.params.scope === 'global' ? [] : troubledViews(stream.views, state.commands, now);

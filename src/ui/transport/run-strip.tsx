@@ -4,7 +4,7 @@ import { formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { openEndOf } from '../../scenario/document/continuation.ts';
 import { textWidth } from '../base/text-width.ts';
-import { pastShownUs, windowOf } from '../state/chart-window.ts';
+import { windowOf } from '../state/chart-window.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
@@ -37,7 +37,7 @@ function timesOf(state: UiState): StripTimes {
   if (opening !== null) return { newest: pendingSeek?.at ?? 0, cursor: opening.to, window: null };
   if (pendingSeek !== null)
     return { newest: Math.max(newest, pendingSeek.at), cursor: pendingSeek.to, window: null };
-  return { newest, cursor, window: heldWindow ?? windowOf(pastShownUs(state, cursor), cursor) };
+  return { newest, cursor, window: heldWindow ?? windowOf(state, cursor) };
 }
 
 const moving = (state: UiState) => [
@@ -46,6 +46,7 @@ const moving = (state: UiState) => [
   state.pendingSeek,
   state.opening,
   state.showsWholeRun,
+  state.zoom,
 ];
 const still = () => [];
 

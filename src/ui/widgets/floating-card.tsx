@@ -9,6 +9,7 @@ export function FloatingCard({
   label,
   side = 'top',
   align = 'center',
+  gapPx = 6,
   className,
   onClose,
   children,
@@ -16,6 +17,7 @@ export function FloatingCard({
   label: string;
   side?: 'top' | 'bottom' | 'left';
   align?: 'start' | 'center' | 'end';
+  gapPx?: number;
   className: string;
   children: ReactNode;
 }) {
@@ -28,7 +30,7 @@ export function FloatingCard({
           className={`menu ${className}`}
           side={side}
           align={align}
-          sideOffset={6}
+          sideOffset={gapPx}
           collisionPadding={8}
           aria-label={label}
           onInteractOutside={(event) => {

@@ -1,13 +1,55 @@
 import type { SeriesId } from '../../../model/series.ts';
 
+/** `25 and 31 writes`, or nothing without counts. */
+const counted = (counts: readonly number[], noun: string) =>
+  counts.length === 0 ? [] : [`${counts.join(' and ')} ${noun}${counts.join() === '1' ? '' : 's'}`];
+
 /** The latency chart and its series. */
 export const charts = {
   latency: {
     choose: 'Curves of the chart',
     wholeRun: 'Show the whole run',
     variant: 'dashed: the variant',
-    none: '–',
     at: (words: string) => `at ${words}`,
+  },
+  range: {
+    table: 'Figures of the range',
+    heads: 'Selected, and before',
+    selected: 'Selected',
+    inView: 'In view',
+    select: 'Select this range',
+    hint: 'or drag over the chart',
+    zoomIn: 'Zoom in',
+    zoomOut: 'Zoom out',
+    clear: 'Clear the range',
+    ahead: (range: string) => `Go to the selected range, ${range}`,
+    rows: {
+      writes: 'Writes · a second',
+      unanswered: 'Failed · still waiting',
+      latency: 'Median · p99',
+      reads: 'Reads a second',
+      cdc: 'CDC p99 · worst lag',
+      atRisk: 'At risk: median · worst',
+      viewAge: (cluster: string | null) => `${cluster ?? 'Views'}: middle · oldest`,
+    },
+    few: (writes: readonly number[], changes: readonly number[]) =>
+      `The slowest of only ${[...counted(writes, 'write'), ...counted(changes, 'change')].join(', ')}`,
+    approximate: 'Approximate: so far back, writes are kept only in blocks of 1,024',
+    reading: (name: string, value: string) => `${value} · ${name}`,
+    otherRun: (name: string) => `${name}, in the other run`,
+    slowest: 'slowest write',
+    rowRate: (rows: string) => `${rows} rows/s over the last second`,
+    lastSeconds: (seconds: 1 | 2) => `Over the last ${seconds === 1 ? 'second' : 'two seconds'}`,
+    perWrite: (size: string) => `${size} a write over 1 s`,
+    write: {
+      answered: '',
+      waiting: 'still waiting',
+      failed: 'failed',
+      aborted: 'aborted',
+      unknown: 'outcome unknown',
+      sent: (moment: string, retries: number) =>
+        `sent at ${moment} · ${retries === 0 ? 'no' : retries} ${retries === 1 ? 'retry' : 'retries'}`,
+    },
   },
   series: {
     'write-p50': 'write p50',

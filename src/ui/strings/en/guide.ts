@@ -27,6 +27,7 @@ export const guide = {
       left: 'earlier by 1 % of the run',
       right: 'later by 1 % of the run',
       farLeft: 'earlier by 10 % of the run',
+      range: 'in this order: select a range of the chart, up to the playhead',
       farRight: 'later by 10 % of the run',
       faster: 'faster',
       slower: 'slower',
@@ -42,7 +43,7 @@ export const guide = {
       stories: 'stories',
       theme: 'light or dark',
       link: 'copy the link',
-      escape: 'clear the selection, or close the tools',
+      escape: 'clear the selection or the range, or close the tools',
       help: 'this list of keys',
     },
     signs: {

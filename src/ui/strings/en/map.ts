@@ -20,13 +20,13 @@ export const map = {
     linkSlow: (words: string) => `${words} slower`,
     linkLossy: (percent: number) => `loses ${percent} %`,
     linkBill: (usd: string) => `$${usd}/month`,
-    linkCarries: (perS: string, messages: string) => `${perS}, ${messages} messages/s`,
+    linkCarries: (perS: string, messages: string) => `${perS}, ${messages} messages/s in the last second`,
     acked: (acked: string, total: string) => `${acked} / ${total} acked`,
     ackedEndless: (acked: string) => `${acked} acked`,
     pending: (count: number) => `${count} pending`,
   },
   tide: {
-    keysLine: (keys: string, qps: string) => `${keys} keys · ${qps} writes/s`,
+    keysLine: (keys: string, qps: string) => `${keys} keys · ${qps} writes/s in the last second`,
     region: (id: number) => `Region ${id}`,
   },
   families: {

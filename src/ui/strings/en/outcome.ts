@@ -61,6 +61,7 @@ export const outcome = {
     failedWrites: (failed: number, other: number) =>
       `${count(failed)} ${failed === 1 ? 'write fails' : 'writes fail'}, not ${count(other)}`,
     latency: (ms: number, otherMs: number) => `writes take ${span(ms)} on average, not ${span(otherMs)}`,
+    usualLatency: (ms: number, otherMs: number) => `writes usually take ${span(ms)}, not ${span(otherMs)}`,
     lag: (id: string, ms: number, otherMs: number) =>
       `${id} is up to ${span(ms)} behind, not ${span(otherMs)}`,
     lost: (lost: number, other: number) =>

@@ -113,7 +113,7 @@ export const stage = {
     latency: 'Write latency',
     latencyKey: 'dot: a write · line: the slowest',
     lag: 'Replication lag',
-    median: 'median',
+    median: 'median in view',
     rising: 'and rising',
     behind: 'behind',
     lost: 'lost',

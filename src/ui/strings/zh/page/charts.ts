@@ -1,13 +1,53 @@
 import type { charts as english } from '../../en/charts.ts';
 import type { Said } from '../../said.ts';
 
+const counted = (counts: readonly number[], noun: string) =>
+  counts.length === 0 ? [] : [`${counts.join(' 和 ')} ${noun}`];
+
 export const charts: Said<typeof english> = {
   latency: {
     choose: '图表中的曲线',
     wholeRun: '显示整个运行',
     variant: '虚线：变体',
-    none: '–',
     at: (words) => `在 ${words}`,
+  },
+  range: {
+    table: '时间范围内的指标',
+    heads: '所选范围与此前',
+    selected: '所选范围',
+    inView: '图中范围',
+    select: '选择此范围',
+    hint: '或在图表上拖动',
+    zoomIn: '放大',
+    zoomOut: '还原',
+    clear: '清除时间范围',
+    ahead: (range) => `跳到所选范围 ${range}`,
+    rows: {
+      writes: '写入 · 每秒',
+      unanswered: '失败 · 仍在等待',
+      latency: '中位数 · p99',
+      reads: '每秒读取',
+      cdc: 'CDC p99 · 最大延迟',
+      atRisk: 'RPO：中位数 · 最大',
+      viewAge: (cluster) => `${cluster ?? '视图'}：居中 · 最旧`,
+    },
+    few: (writes, changes) =>
+      `样本不足，取最大值：${[...counted(writes, '次写入'), ...counted(changes, '条变更')].join('，')}`,
+    approximate: '近似值：较早的写入仅按每 1,024 次一组保留',
+    reading: (name, value) => `${value} · ${name}`,
+    otherRun: (name) => `${name}（对照运行）`,
+    slowest: '最慢的写入',
+    rowRate: (rows) => `最近一秒：每秒 ${rows} 行`,
+    lastSeconds: (seconds) => `最近 ${seconds} 秒的平均值`,
+    perWrite: (size) => `1 s 内每次写入 ${size}`,
+    write: {
+      answered: '',
+      waiting: '仍在等待',
+      failed: '失败',
+      aborted: '已中止',
+      unknown: '结果未知',
+      sent: (moment, retries) => `${moment} 发出 · ${retries === 0 ? '未重试' : `重试 ${retries} 次`}`,
+    },
   },
   series: {
     'write-p50': '写 p50',

@@ -28,6 +28,7 @@ export const guide: Said<typeof english> = {
       left: '后退总时长的 1 %',
       right: '前进总时长的 1 %',
       farLeft: '后退总时长的 10 %',
+      range: '依次按下：在图表中选择截至播放位置的时间范围',
       farRight: '前进总时长的 10 %',
       faster: '更快',
       slower: '更慢',
@@ -43,7 +44,7 @@ export const guide: Said<typeof english> = {
       stories: '故事',
       theme: '浅色或深色',
       link: '复制链接',
-      escape: '清除选择，或收起工具',
+      escape: '清除选择或时间范围，或收起工具',
       help: '快捷键列表',
     },
     signs: {

@@ -19,13 +19,13 @@ export const map: Said<typeof english> = {
     linkSlow: (words) => `慢 ${words}`,
     linkLossy: (percent) => `丢失 ${percent} %`,
     linkBill: (usd) => `$${usd}/月`,
-    linkCarries: (perS, messages) => `${perS}，每秒 ${messages} 条消息`,
+    linkCarries: (perS, messages) => `最近一秒：${perS}，${messages} 条消息`,
     acked: (acked, total) => `${acked} / ${total} 已确认`,
     ackedEndless: (acked) => `${acked} 已确认`,
     pending: (count) => `${count} 待回`,
   },
   tide: {
-    keysLine: (keys, qps) => `${keys} 个键 · ${qps} 写/秒`,
+    keysLine: (keys, qps) => `${keys} 个键 · 最近一秒 ${qps} 写/秒`,
     region: (id) => `Region ${id}`,
   },
   families: {

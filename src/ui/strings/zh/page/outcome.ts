@@ -52,6 +52,7 @@ export const outcome: Said<typeof english> = {
   difference: {
     withoutService: (ms, otherMs) => `服务中断 ${span(ms)}，而不是 ${span(otherMs)}`,
     failedWrites: (failed, other) => `${count(failed)} 次写入失败，而不是 ${count(other)} 次`,
+    usualLatency: (ms, otherMs) => `写入通常耗时 ${span(ms)}，而不是 ${span(otherMs)}`,
     latency: (ms, otherMs) => `写入平均耗时 ${span(ms)}，而不是 ${span(otherMs)}`,
     lag: (id, ms, otherMs) => `${id} 最多落后 ${span(ms)}，而不是 ${span(otherMs)}`,
     lost: (lost, other) => `丢失 ${count(lost)} 个已确认的变更，而不是 ${count(other)} 个`,

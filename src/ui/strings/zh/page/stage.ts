@@ -108,7 +108,7 @@ export const stage: Said<typeof english> = {
     latency: '写入延迟',
     latencyKey: '点：一次写入 · 线：最慢的写入',
     lag: '同步延迟',
-    median: '中位数',
+    median: '图中中位数',
     rising: '仍在增加',
     behind: '落后',
     lost: '丢失',

@@ -1,0 +1,29 @@
+import type { LagPoint, WriteRow } from '../../model/journal.ts';
+
+/** A peak stands alone if it took this many times as long as any write up to the line's next point. */
+const LONE_PEAK = 1.5;
+
+/**
+ * The points of a line through the slowest writes: the slowest that ended in each interval of `bucketUs`. It also has the writes
+ * right before and after a lone peak, since a slope to the next point would claim that the writes under it were slow.
+ */
+export function slowestOf(writes: readonly Pick<WriteRow, 'at' | 'until'>[], bucketUs: number): LagPoint[] {
+  const ended = writes
+    .flatMap(({ at, until }) => (until === null ? [] : { at: until, us: until - at }))
+    .sort((a, b) => a.at - b.at);
+  const slowest = new Map<number, LagPoint & { readonly index: number }>();
+  for (const [index, point] of ended.entries()) {
+    const bucket = Math.floor(point.at / bucketUs);
+    if (point.us > (slowest.get(bucket)?.us ?? -1)) slowest.set(bucket, { ...point, index });
+  }
+  return [...slowest.values()].flatMap(({ index, ...peak }, i, peaks) => {
+    const next = peaks[i + 1];
+    if (next === undefined) return peak;
+    const between = ended.slice(index + 1, next.index);
+    const isLone = (point: LagPoint) => between.every(({ us }) => LONE_PEAK * us < point.us);
+    const feet = between.filter(
+      (_, j) => (j === 0 && isLone(peak)) || (j === between.length - 1 && isLone(next)),
+    );
+    return [peak, ...feet];
+  });
+}

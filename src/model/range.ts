@@ -1,0 +1,65 @@
+import type { Scope } from './streaming/spec.ts';
+import type { SimTime } from './time.ts';
+
+/** A range of simulated time. Both ends are included. */
+export interface TimeRange {
+  readonly from: SimTime;
+  readonly to: SimTime;
+}
+
+/** The shortest range that can be selected. */
+export const RANGE_MIN_US = 1_000;
+
+/** With fewer values than this, the 99th percentile is the maximum. */
+export const P99_MIN_COUNT = 100;
+
+/** The figures of a range. A figure is null if there was nothing to measure. Percentiles are within 1 % of the exact value. */
+export interface RangeFigures extends TimeRange {
+  /** The writes that were answered in the range. A transaction counts as one, also if it was aborted. */
+  readonly answered: number;
+  /** The writes that failed or timed out in the range. */
+  readonly failed: number;
+  /** The writes that were still waiting at its end, for longer than the distances of the cluster explain. */
+  readonly waiting: number;
+  /** Of the answered writes. */
+  readonly writesPerS: number | null;
+  readonly readsPerS: number | null;
+  /** How many latencies the median and the p99 are of: the answered writes, the waiting ones by their age, and those that failed after a wait. */
+  readonly latencyCount: number;
+  readonly writeP50Ms: number | null;
+  readonly writeP99Ms: number | null;
+  /** How many changes reached the downstream cluster in the range. */
+  readonly cdcCount: number;
+  /** From a write upstream until the downstream cluster has it. */
+  readonly cdcP99Ms: number | null;
+  /** Of the changefeed that is furthest behind at each moment. */
+  readonly medianLagMs: number | null;
+  readonly worstLagMs: number | null;
+  /** What a disaster would have lost. */
+  readonly medianAtRiskMs: number | null;
+  readonly worstAtRiskMs: number | null;
+  /** Bytes between zones for each answered write. */
+  readonly crossZoneBytes: number | null;
+  /** For each streaming cluster, the median over its views of their worst age, and the worst age of any. */
+  readonly streams: readonly {
+    readonly id: string;
+    readonly scope: Scope;
+    readonly medianAgeMs: number | null;
+    readonly worstAgeMs: number | null;
+  }[];
+  /** False if the range is so old that its counts are only known in blocks of about a thousand. */
+  readonly isExact: boolean;
+}
+
+/** A selected range beside the one before it. */
+export interface RangeTable {
+  /** It ends at the playhead, if that stands inside the range. */
+  readonly selected: RangeFigures;
+  /** Equally long, unless the run began later than that. Null for a range from time 0. */
+  readonly before: RangeFigures | null;
+}
+
+/** The range of the same length that ends just before this one, cut off at time 0. */
+export function rangeBefore({ from, to }: TimeRange): TimeRange | null {
+  return from === 0 ? null : { from: Math.max(0, from - (to - from)), to: from - 1 };
+}

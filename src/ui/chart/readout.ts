@@ -1,0 +1,60 @@
+import { least, pairs } from 'd3-array';
+import { formatDuration, formatMoment } from '../../model/time.ts';
+import { clamp, contains } from '../base/geometry.ts';
+import type { Point } from '../base/geometry.ts';
+import { say } from '../strings/index.ts';
+import type { Plot, Sample, TimeAxis } from './chart.ts';
+import { yOf } from './plot.ts';
+import { runsOf } from './samples.ts';
+import { xOf } from './time-scale.ts';
+
+/** A measured value, and where it is drawn. */
+export interface Readout extends Point {
+  readonly words: string;
+}
+
+/** Finds the nearest line within `reachPx` of a point, and reads its nearest measurement. Values between measurements are never made up. */
+export function readoutAt(
+  plots: readonly Plot[],
+  axis: TimeAxis,
+  point: Point,
+  reachPx: number,
+): Readout | null {
+  const plot = plots.find(({ box }) => contains(box, point));
+  if (plot === undefined) return null;
+  const placeOf = ({ at, value }: Sample) => ({ x: xOf(axis, at), y: yOf(plot, value) });
+  const lines = plot.layers.flatMap((layer) => {
+    if ((layer.is !== 'line' && layer.is !== 'curve') || layer.describe === undefined) return [];
+    const { describe } = layer;
+    return runsOf(layer.samples, layer.is === 'line' ? layer.bucketUs : Infinity).map((samples) => ({
+      samples,
+      describe,
+      distance: distanceToLine(point, samples.map(placeOf)),
+    }));
+  });
+  const line = least(lines, ({ distance }) => distance);
+  if (line === undefined || line.distance > reachPx) return null;
+  const shown = line.samples.filter(({ at, isCorner }) => isCorner !== true && at >= axis.window.from);
+  const sample = least(shown, (each) => distanceBetween(point, placeOf(each)));
+  return sample === undefined ? null : { ...placeOf(sample), words: line.describe(sample) };
+}
+
+function distanceToLine(point: Point, corners: readonly Point[]): number {
+  const toSegment = (a: Point, b: Point) => {
+    const [dx, dy] = [b.x - a.x, b.y - a.y];
+    const share = clamp(((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1), 0, 1);
+    return distanceBetween(point, { x: a.x + share * dx, y: a.y + share * dy });
+  };
+  // The first corner is doubled, so that a line of one point has a segment too.
+  return Math.min(...pairs([...corners.slice(0, 1), ...corners], toSegment));
+}
+
+function distanceBetween(a: Point, b: Point): number {
+  return Math.hypot(a.x - b.x, a.y - b.y);
+}
+
+/** A `describe` for a line that is named `name`, with the moment of the sample below its value. */
+export function describeAs(name: string, format: (value: number) => string = formatDuration) {
+  return ({ at, value }: Sample) =>
+    `${say.range.reading(name, format(value))}\n${say.latency.at(formatMoment(at))}`;
+}

@@ -1,0 +1,35 @@
+import { RANGE_MIN_US } from '../../model/range.ts';
+import type { TimeRange } from '../../model/range.ts';
+import type { SimTime } from '../../model/time.ts';
+import { clamp } from '../base/geometry.ts';
+
+/** Rounding may move an end of a dragged range by up to half as many pixels. */
+const ROUNDING_PX = 3;
+
+/**
+ * The range that a drag between two moments selects, up to the playhead at most. Its ends are rounded to a power of ten, so that they can
+ * be printed exactly. Null if too little is left.
+ */
+export function draggedRange(
+  ends: readonly [SimTime, SimTime],
+  usPerPx: number,
+  playhead: SimTime,
+): TimeRange | null {
+  const stepUs = Math.max(RANGE_MIN_US, 10 ** Math.floor(Math.log10(ROUNDING_PX * usPerPx)));
+  const round = (at: SimTime) => clamp(Math.round(at / stepUs) * stepUs, 0, wholeMs(playhead));
+  return atLeastMinimal(round(Math.min(...ends)), round(Math.max(...ends)));
+}
+
+/** The range after Shift and an arrow key, which move its start. It ends at the playhead, and any other range is replaced. */
+export function steppedRange(range: TimeRange | null, byUs: number, playhead: SimTime): TimeRange | null {
+  const to = wholeMs(playhead);
+  return atLeastMinimal(Math.max(0, wholeMs((range?.to === to ? range.from : to) + byUs)), to);
+}
+
+function wholeMs(at: SimTime): SimTime {
+  return Math.floor(at / RANGE_MIN_US) * RANGE_MIN_US;
+}
+
+function atLeastMinimal(from: SimTime, to: SimTime): TimeRange | null {
+  return to - from < RANGE_MIN_US ? null : { from, to };
+}

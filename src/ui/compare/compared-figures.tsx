@@ -1,0 +1,40 @@
+import { useEffect, useState } from 'react';
+import type { RangeFigures } from '../../model/range.ts';
+import type { SimTime } from '../../model/time.ts';
+import { designOf } from '../../scenario/library/design-of.ts';
+import { rangeName } from '../narration/range-table.ts';
+import { SIDES } from '../state/comparison.ts';
+import type { Sides } from '../state/comparison.ts';
+import { useUi } from '../state/context.ts';
+import { say } from '../strings/index.ts';
+import { FiguresTable } from '../widgets/figures-table.tsx';
+
+/** The figures of both runs in the chart's selected range, or else in all that was compared, which ends at `end`. */
+export function ComparedFigures({ sides, end }: { sides: Sides; end: SimTime }) {
+  const selected = useUi((state) => state.range);
+  const isSelected = selected !== null && selected.from < end;
+  const [from, to] = isSelected ? [selected.from, Math.min(selected.to, end)] : [0, end];
+  const [measured, setMeasured] = useState<{ name: string; both: readonly RangeFigures[] } | null>(null);
+  useEffect(() => {
+    let isWanted = true;
+    Promise.all(SIDES.map((side) => sides[side].measureRange({ from, to }))).then(
+      (both) => isWanted && setMeasured({ name: rangeName({ from, to }), both }),
+      // The engines were closed with their comparison.
+      () => isWanted && setMeasured(null),
+    );
+    return () => {
+      isWanted = false;
+    };
+  }, [sides, from, to]);
+  if (measured === null) return null;
+  const columns = measured.both.map((figures, i) => {
+    const side = say.compare.sides[SIDES[i] ?? 'a'];
+    // A run may come to rest before the range ends.
+    return { head: rangeName(figures) === measured.name ? side : `${side}, ${rangeName(figures)}`, figures };
+  });
+  return (
+    <div className="text-xs leading-[14px] text-ink-2">
+      <FiguresTable corner={measured.name} columns={columns} design={designOf(sides.a.scenario)} hasReads />
+    </div>
+  );
+}

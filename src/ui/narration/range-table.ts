@@ -1,0 +1,92 @@
+import { P99_MIN_COUNT } from '../../model/range.ts';
+import type { RangeFigures, TimeRange } from '../../model/range.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import type { DesignId } from '../../scenario/library/designs.ts';
+import { brief, bytes, count, decimal, tenths } from '../strings/format.ts';
+import { say } from '../strings/index.ts';
+import { usOf } from './figure-words.ts';
+
+/** One or two figures, for each column of a table of ranges. */
+export interface RangeRow {
+  readonly name: string;
+  readonly cells: readonly string[];
+}
+
+/** What a table shows besides the figures of every run. */
+export interface RangeTopic {
+  readonly design: DesignId | null;
+  readonly hasReads: boolean;
+}
+
+const NOTHING = '–';
+const FOOTNOTE = '*';
+
+const orDash = (format: (value: number) => string) => (value: number | null | undefined) =>
+  value === null || value === undefined ? NOTHING : format(value);
+const latency = orDash((ms) => brief(usOf(ms)));
+const age = orDash((ms) => tenths(usOf(ms)));
+const rate = orDash((perS) => decimal(perS, perS > 0 && perS < 9.95 ? 1 : 0));
+const isFew = (values: number) => values > 0 && values < P99_MIN_COUNT;
+const p99 = (ms: number | null, values: number) => latency(ms) + (isFew(values) ? FOOTNOTE : '');
+
+/** `3.82–5.5 s`, to the millisecond at most. */
+export function rangeName({ from, to }: TimeRange): string {
+  const inSeconds = (us: number) => Math.round(us / US_PER_MS) / (US_PER_S / US_PER_MS);
+  return `${inSeconds(from)}–${inSeconds(to)}\u00a0s`;
+}
+
+/** The rows that apply to any of the columns. */
+export function rangeRows(columns: readonly RangeFigures[], { design, hasReads }: RangeTopic): RangeRow[] {
+  const words = say.range.rows;
+  const row = (name: string, of: (figures: RangeFigures) => readonly string[]): RangeRow => ({
+    name,
+    cells: columns.map((figures) => of(figures).join(' · ')),
+  });
+  const rowIf = (applies: (figures: RangeFigures) => boolean, ...given: Parameters<typeof row>) =>
+    columns.some(applies) ? [row(...given)] : [];
+  const designRows: Record<DesignId, () => RangeRow[]> = {
+    'rawkv-cdc': () => [],
+    ticdc: () => [row(say.designs.rows.usualLag, ({ medianLagMs }) => [age(medianLagMs)])],
+    undo: () => [row(words.atRisk, (each) => [age(each.medianAtRiskMs), age(each.worstAtRiskMs)])],
+    'follower-replication': () => [
+      row(say.designs.rows.crossZone, (each) => [orDash(bytes)(each.crossZoneBytes)]),
+    ],
+    'partial-checkpoints': () =>
+      (columns[0]?.streams ?? []).map(({ id }, i, all) =>
+        row(words.viewAge(all.length > 1 ? id : null), ({ streams }) => [
+          age(streams[i]?.medianAgeMs),
+          age(streams[i]?.worstAgeMs),
+        ]),
+      ),
+  };
+  const hasCdc = columns.some(({ cdcCount }) => cdcCount > 0);
+  return [
+    row(words.writes, ({ answered, writesPerS }) => [count(answered), rate(writesPerS)]),
+    ...rowIf(
+      ({ failed, waiting }) => failed + waiting > 0,
+      words.unanswered,
+      ({ failed, waiting }) => [count(failed), count(waiting)],
+    ),
+    row(words.latency, (each) => [latency(each.writeP50Ms), p99(each.writeP99Ms, each.latencyCount)]),
+    ...rowIf(
+      ({ readsPerS }) => hasReads && (readsPerS ?? 0) > 0,
+      words.reads,
+      ({ readsPerS }) => [rate(readsPerS)],
+    ),
+    ...rowIf(
+      ({ worstLagMs }) => hasCdc || worstLagMs !== null,
+      hasCdc ? words.cdc : say.designs.rows.worstLag,
+      (each) => [...(hasCdc ? [p99(each.cdcP99Ms, each.cdcCount)] : []), age(each.worstLagMs)],
+    ),
+    ...(design === null ? [] : designRows[design]()),
+  ];
+}
+
+/** The line below a table that says how far its figures can be trusted; '' if all can. */
+export function rangeNote(columns: readonly RangeFigures[]): string {
+  const words = say.range;
+  if (columns.some(({ isExact }) => !isExact)) return words.approximate;
+  const writes = columns.map(({ latencyCount }) => latencyCount).filter(isFew);
+  const changes = columns.map(({ cdcCount }) => cdcCount).filter(isFew);
+  return writes.length + changes.length > 0 ? FOOTNOTE + words.few(writes, changes) : '';
+}

@@ -1,0 +1,28 @@
+import { rangeBefore } from '../../model/range.ts';
+import type { RangeTable, TimeRange } from '../../model/range.ts';
+import type { EngineCalls } from '../../worker/protocol.ts';
+import type { Controller } from './controller.ts';
+import { showEverything } from './lesson.ts';
+
+/** Selects a range of the chart, or with null clears it. The zoom stays, so that a part of a zoomed range can be measured. */
+export function selectRange({ store }: Controller, range: TimeRange | null): void {
+  if (range !== null) showEverything(store);
+  store.setState({ range, draggedRange: null, ...(range === null && { rangeTable: null }) });
+}
+
+/** Fills the chart with a range, or with null returns to its usual window. The chart ends at the playhead, so that goes to the range's end. */
+export async function zoomTo(controller: Controller, zoom: TimeRange | null): Promise<void> {
+  controller.store.setState({ zoom });
+  if (zoom === null) return;
+  controller.pause();
+  await controller.seek(zoom.to);
+}
+
+export async function askRangeTable(
+  engine: Pick<EngineCalls, 'measureRange'>,
+  range: TimeRange,
+): Promise<RangeTable> {
+  const selected = await engine.measureRange(range);
+  const before = rangeBefore(selected);
+  return { selected, before: before && (await engine.measureRange(before)) };
+}

@@ -1,0 +1,42 @@
+import { hasFailed, latencyOf } from '../../model/journal.ts';
+import type { WriteRow } from '../../model/journal.ts';
+import { formatDuration, formatMoment } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { Rect } from '../base/geometry.ts';
+import type { Readout } from '../chart/readout.ts';
+import { say } from '../strings/index.ts';
+
+/** A key can be kilobytes long. */
+const KEY_LETTERS_MAX = 32;
+/** A tip stands below its point unless the chart has less room than this there. */
+const TIP_PX = 54;
+
+/** What pointing at a write's dot shows. */
+export function writeWords(write: WriteRow, now: SimTime): string {
+  const words = say.range.write;
+  const letters = [...write.key];
+  const key = letters.length > KEY_LETTERS_MAX ? `${letters.slice(0, KEY_LETTERS_MAX).join('')}…` : write.key;
+  const took = [formatDuration(latencyOf(write, now)), words[fateOf(write, now)], `${write.op} ${key}`];
+  return `${took.filter((part) => part !== '').join(' · ')}\n${words.sent(formatMoment(write.at), write.retries)}`;
+}
+
+function fateOf(write: WriteRow, now: SimTime) {
+  if (write.until === null || write.until > now) return 'waiting';
+  if (write.isAborted === true) return 'aborted';
+  if (write.outcome === 'unknown') return 'unknown';
+  return hasFailed(write) ? 'failed' : 'answered';
+}
+
+/** A ring around the value under the pointer, and its words. They stay inside `box`. */
+export function ReadoutTip({ readout: { x, y, words }, box }: { readout: Readout; box: Rect }) {
+  const isBelow = y + TIP_PX < box.y + box.h;
+  const translate = `${(-100 * (x - box.x)) / box.w}% ${isBelow ? '12px' : 'calc(-100% - 12px)'}`;
+  return (
+    <>
+      <span className="chart-ring" style={{ left: x, top: y }} />
+      <span role="tooltip" className="chart-command" style={{ left: x, top: y, maxWidth: box.w, translate }}>
+        {words}
+      </span>
+    </>
+  );
+}

@@ -1,0 +1,75 @@
+import { X } from 'lucide-react';
+import { useEffect, useRef } from 'react';
+import { samePlain } from '../../base/same.ts';
+import type { TimeRange } from '../../model/range.ts';
+import type { Rect } from '../base/geometry.ts';
+import { rangeName } from '../narration/range-table.ts';
+import type { RangeTopic } from '../narration/range-table.ts';
+import { place } from '../stage/spot.tsx';
+import { usePage, useUi } from '../state/context.ts';
+import { selectRange, zoomTo } from '../state/range.ts';
+import { say } from '../strings/index.ts';
+import { FiguresTable } from '../widgets/figures-table.tsx';
+
+/** The buttons of a selected or zoomed range, at the right of `box`. */
+export function RangeButtons({ box }: { box: Rect }) {
+  const { controller } = usePage();
+  const { range, zoom } = useUi((state) => ({ range: state.range, zoom: state.zoom }));
+  const words = say.range;
+  const zoomed = range === null || samePlain(range, zoom) ? null : range;
+  return (
+    <div className="range-buttons" style={place(box)}>
+      {zoom !== null && zoomed !== null && (
+        <button type="button" className="btn" onClick={() => void zoomTo(controller, null)}>
+          {words.zoomOut}
+        </button>
+      )}
+      {/* One button zooms in and then out, so that it keeps the focus. */}
+      <button type="button" className="btn" onClick={() => void zoomTo(controller, zoomed)}>
+        {zoomed === null ? words.zoomOut : words.zoomIn}
+      </button>
+      {range !== null && (
+        <button
+          type="button"
+          className="btn"
+          aria-label={words.clear}
+          title={words.clear}
+          onClick={() => selectRange(controller, null)}
+        >
+          <X size={13} aria-hidden="true" />
+        </button>
+      )}
+    </div>
+  );
+}
+
+/** The figures of the selected range beside those of the range before it. */
+export function SelectedFigures({ range, ...topic }: RangeTopic & { range: TimeRange }) {
+  const { controller } = usePage();
+  const table = useUi((state) => state.rangeTable);
+  const box = useRef<HTMLDivElement>(null);
+  // On a phone the table stands below the stage, which then scrolls.
+  useEffect(() => {
+    const body = box.current?.closest('.story-body');
+    const hiddenPx =
+      (box.current?.getBoundingClientRect().bottom ?? 0) - (body?.getBoundingClientRect().bottom ?? 0);
+    if (hiddenPx > 1) body?.scrollBy(0, hiddenPx);
+  }, []);
+  const columns = [table?.selected ?? [], table?.before ?? []].flat();
+  return (
+    <div ref={box} className="range-figures">
+      {table !== null &&
+        (table.selected.from === table.selected.to ? (
+          <button type="button" className="btn" onClick={() => void controller.seek(range.to)}>
+            {say.range.ahead(rangeName(range))}
+          </button>
+        ) : (
+          <FiguresTable
+            corner={columns.length > 1 ? say.range.heads : say.range.selected}
+            columns={columns.map((figures) => ({ head: rangeName(figures), figures }))}
+            {...topic}
+          />
+        ))}
+    </div>
+  );
+}

@@ -1,0 +1,41 @@
+import type { RangeFigures } from '../../model/range.ts';
+import { rangeNote, rangeRows } from '../narration/range-table.ts';
+import type { RangeTopic } from '../narration/range-table.ts';
+import { say } from '../strings/index.ts';
+
+interface Props extends RangeTopic {
+  /** Above the names of the rows. */
+  readonly corner: string;
+  readonly columns: readonly { readonly head: string; readonly figures: RangeFigures }[];
+}
+
+/** The one table of a range's figures: below the chart, in its card, and in Compare. */
+export function FiguresTable({ corner, columns, ...topic }: Props) {
+  const figures = columns.map((column) => column.figures);
+  const note = rangeNote(figures);
+  return (
+    <table className="stage-table" data-range="" aria-label={say.range.table}>
+      <thead>
+        <tr>
+          <th scope="col">{corner}</th>
+          {columns.map(({ head }, i) => (
+            <th key={i} scope="col">
+              {head}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {rangeRows(figures, topic).map(({ name, cells }) => (
+          <tr key={name}>
+            <th scope="row">{name}</th>
+            {cells.map((cell, i) => (
+              <td key={i}>{cell}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+      {note !== '' && <caption>{note}</caption>}
+    </table>
+  );
+}
