@@ -85,6 +85,11 @@ export type SqlError = StatementOf<SqlErrors>;
 export type SqlOutcome = SqlError | StatementOf<SqlResults>;
 export type EpochChoice = StatementOf<EpochChoices>;
 export type ViewHeld = StatementOf<ViewHolds>;
+/** `each` lists views with their epochs. A single “total 2999” would read as the answer to the query. */
+export function isOneView(each: string): boolean {
+  return !each.includes(', ');
+}
+
 export type StreamSentences = SqlErrors & SqlResults & EpochChoices & ViewHolds & StreamRefusals;
 
 export function causeWords(cause: RestartCause, culprit: string): string {
@@ -135,8 +140,13 @@ export const streamWords: WordsFor<StreamSentences> = {
   'read.global-min': (epoch, view) => `epoch ${epoch}: that of ${view}, the oldest of all views`,
   'read.created-min': (epoch, view) => `epoch ${epoch}: that of ${view}, the oldest of all finished views`,
   'read.involved-min': (epoch, each) =>
-    `epoch ${epoch}: the newest that all views of the query have (${each})`,
-  'read.latest': (each) => `the newest epoch of each view, which need not be one moment (${each})`,
+    isOneView(each)
+      ? `epoch ${epoch}: the newest that the view has`
+      : `epoch ${epoch}: the newest that all views of the query have (${each})`,
+  'read.latest': (each) =>
+    isOneView(each)
+      ? 'the newest epoch of the view'
+      : `the newest epoch of each view, which need not be one moment (${each})`,
   'read.monotone': (epoch, before) =>
     `epoch ${epoch}: not below ${before}, which this session has read before`,
   'read.pinned': (epoch) => `epoch ${epoch}: this session has pinned it`,

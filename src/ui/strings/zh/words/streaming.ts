@@ -1,6 +1,7 @@
 import type { RestartCause } from '../../../../model/streaming/spec.ts';
 import { formatDuration } from '../../../../model/time.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
+import { isOneView } from '../../../../model/words/streaming.ts';
 import type { StreamSentences } from '../../../../model/words/streaming.ts';
 import type { StreamViolations } from '../../../../model/words/violations/streaming.ts';
 
@@ -49,8 +50,12 @@ export const streamingZh: WordsFor<StreamSentences & StreamViolations> = {
   'sql.rows': (rows, why) => `${rows} 行，读自 ${why}`,
   'read.global-min': (epoch, view) => `epoch ${epoch}：所有视图中最旧的 ${view} 的 epoch`,
   'read.created-min': (epoch, view) => `epoch ${epoch}：已建成的视图中最旧的 ${view} 的 epoch`,
-  'read.involved-min': (epoch, each) => `epoch ${epoch}：查询涉及的视图都有的最新 epoch（${each}）`,
-  'read.latest': (each) => `各视图自己的最新 epoch，未必是同一时刻（${each}）`,
+  'read.involved-min': (epoch, each) =>
+    isOneView(each)
+      ? `epoch ${epoch}：该视图的最新 epoch`
+      : `epoch ${epoch}：查询涉及的视图都有的最新 epoch（${each}）`,
+  'read.latest': (each) =>
+    isOneView(each) ? '该视图的最新 epoch' : `各视图自己的最新 epoch，未必是同一时刻（${each}）`,
   'read.monotone': (epoch, before) => `epoch ${epoch}：不低于本会话先前读过的 ${before}`,
   'read.pinned': (epoch) => `epoch ${epoch}：本会话固定了它`,
   'late.waits': (view, process, us) => `等待 ${process} 上的 ${view}，已等 ${formatDuration(us)}`,
