@@ -138,7 +138,7 @@ test('quick splits are told by the last one, and their test writes are not blame
     press(engine, { ...SPLIT, region });
     engine.advance(engine.at + 50 * MS);
   }
-  expect(toldOf(engine, STORY, 0).plain).toMatch(/^You split Region 3\. A test write/);
+  expect(toldOf(engine, STORY, 0).plain).toMatch(/^You split Region 3, after other changes\. A test write/);
   engine.advance(4.5 * S);
   expect(toldOf(engine, STORY).experiment?.effects).toEqual([]);
 });

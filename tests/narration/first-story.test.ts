@@ -100,6 +100,17 @@ describe('a visitor who leaves the script', () => {
     );
   });
 
+  it('is told of every click while their cost is not known', () => {
+    const at = visit(
+      SMALL,
+      [1, 'transferLeader region=1 store=2'],
+      [1.6, 'fault id=f fault=slow-disk process=store-3 addUs=20ms'],
+    );
+    expect(at(2.5).plain).toMatch(
+      /^You moved the leader of Region 1 to store 2 and slowed the disk of store 3\./,
+    );
+  });
+
   it('gets a new comparison for a later click, whose second run has the earlier ones', () => {
     const { plain, experiment } = visit(
       SCENARIO,
