@@ -1,6 +1,12 @@
 import type { ProcessId } from './ids.ts';
 import type { Outcome } from './outcome.ts';
-import type { CauseStatement, ChainLink, WaiterStatement, WaitStatement } from './words/causes.ts';
+import type {
+  CauseStatement,
+  ChainLink,
+  RootStatement,
+  WaiterStatement,
+  WaitStatement,
+} from './words/causes.ts';
 
 /** Why something is late. The engine finds it by following who waits for whom, and everything else prints it. */
 export interface Cause {
@@ -50,6 +56,11 @@ export function needsAction({ end }: Pick<Cause, 'end'>): boolean {
 /** Nothing gets through until somebody acts. */
 export function isDeadEnd(cause: Cause | null): boolean {
   return cause !== null && needsAction(cause) && cause.end !== 'heal-delay';
+}
+
+/** Only a lost majority has more than one. */
+export function rootsOf({ says }: Pick<Cause, 'says'>): readonly RootStatement[] {
+  return says[0] === 'cause.several' ? says[1] : [says];
 }
 
 export function haveSameRoot(a: Pick<Cause, 'says'>, b: Pick<Cause, 'says'>): boolean {

@@ -2,10 +2,13 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { createCore } from '../../src/engine/core.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
-import { changed } from '../../src/engine/outcome/testing.ts';
+import { changed, deliveryOf } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { durationOf } from '../../src/model/waterfall.ts';
+import { tellOnStage } from '../../src/ui/base/cause-words.ts';
+import { plainOf } from '../../src/ui/narration/markup.ts';
+import { presentTrouble } from '../../src/ui/narration/situation.ts';
 import { say } from '../../src/ui/strings/index.ts';
 import { lagRowName, lagSentence } from '../../src/ui/waterfall/lag-words.ts';
 
@@ -62,6 +65,18 @@ test('an outage and a spike have their own causes', () => {
     expect.stringMatching(/^changefeed: cause.down capture-a/),
     'writes: cause.down pd-1',
   ]);
+});
+
+test('a lost majority names both failures, in the sentence, the bar and the waterfall', () => {
+  const core = played('a-store-dies', 6.4, [
+    '2.3s fault id=f fault=partition-az az=az-2',
+    '3.75s kill process=store-3',
+  ]);
+  const [frame, both] = [core.frame(), 'store 2 is cut off in zone 2, and store 3 is down'];
+  expect(plainOf(presentTrouble(frame) ?? '')).toBe(`No Region has a majority of replicas: ${both}.`);
+  expect(tellOnStage(must(deliveryOf(frame.outcome, 'cf-1').cause, 'a cause').says, frame)).toBe(both);
+  const waterfall = must(core.lagWaterfall({ id: 'cf-1', at: core.at }), 'a waterfall');
+  expect(lagSentence(waterfall, frame)).toContain(both);
 });
 
 test('the past shows no later cause, and another future forgets the former one', () => {

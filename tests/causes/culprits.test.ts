@@ -5,6 +5,7 @@ import { createCore } from '../../src/engine/core.ts';
 import type { EngineCore } from '../../src/engine/core.ts';
 import { changed } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
+import { rootsOf } from '../../src/model/cause.ts';
 import { greatestFirst } from '../../src/model/cost.ts';
 import type { Cost } from '../../src/model/cost.ts';
 import type { Frame } from '../../src/model/frame.ts';
@@ -78,7 +79,7 @@ function measured(core: EngineCore, from: SimTime, until: SimTime) {
   return { changefeed: worstUs, writes: core.frame().outcome.service.withoutServiceMs * US_PER_MS };
 }
 
-const causesIn = (costs: readonly Cost[]) => costs.flatMap(({ causes }) => causes.map(({ says }) => says));
+const causesIn = (costs: readonly Cost[]) => costs.flatMap(({ causes }) => causes.flatMap(rootsOf));
 
 /** After several commands, a sentence that tells a lag or a wait names a cause that the chart has too. */
 function expectCauseTold(core: EngineCore, story: ScenarioDoc, costs: readonly Cost[]): void {

@@ -1,4 +1,4 @@
-import { isDeadEnd, waitsOf } from '../../src/model/cause.ts';
+import { isDeadEnd, rootsOf, waitsOf } from '../../src/model/cause.ts';
 import type { Cause, Wait } from '../../src/model/cause.ts';
 import type { Frame } from '../../src/model/frame.ts';
 import type { Timers } from '../../src/model/timers.ts';
@@ -70,8 +70,8 @@ export function wrongIn(frames: readonly Frame[], timers: Timers, harms: readonl
   return [...[...wrong].map(([text, ms]) => `${ms} ms: ${text}`), ...wrongOverall(frames, repairAt)];
 }
 
-function isBlame({ says }: Cause): boolean {
-  return Object.values(ROOTS).includes(says[0]);
+function isBlame(cause: Cause): boolean {
+  return rootsOf(cause).every(([kind]) => Object.values(ROOTS).includes(kind));
 }
 
 function misnamed(cause: Cause, { processes }: Frame, harms: readonly Harm[], isHarmed: boolean): string[] {
@@ -82,8 +82,9 @@ function misnamed(cause: Cause, { processes }: Frame, harms: readonly Harm[], is
       harms.length > 0 && STEPS.every(([steps, causes]) => !steps.test(says[0]) || causes.test(victims));
     return isPossible ? [] : [`${says.join()} is no step of this recovery`];
   }
+  const kinds = new Set<unknown>(rootsOf(cause).map(([kind]) => kind));
   const victims = harms
-    .filter(({ action }) => ROOTS[/fault=(\S+)/.exec(action)?.[1] ?? action.replace(/ .*/, '')] === says[0])
+    .filter(({ action }) => kinds.has(ROOTS[/fault=(\S+)/.exec(action)?.[1] ?? action.replace(/ .*/, '')]))
     .flatMap((harm) => harm.victims);
   const isVictim = (id: string) =>
     victims.includes(id) || processes.some((each) => each.id === id && victims.includes(each.az));

@@ -110,7 +110,13 @@ test('of two stops the older one is named', () => {
 test('the report follows a Region’s resolved ts to its root', () => {
   const { outcome } = momentOf(storyOf('stuck-quorum'), 7.5).engine.report();
   const { why, cause } = deliveryOf(outcome, 'cf-1');
-  expect(why?.[0]).toBe('cause.worker-stalled');
+  expect(why).toEqual([
+    'cause.several',
+    [
+      ['cause.worker-stalled', 'store-2', 'apply'],
+      ['cause.worker-stalled', 'store-3', 'check-leader'],
+    ],
+  ]);
   expect(cause?.chain.map(([kind]) => kind)).toEqual(['via.span', 'via.resolved-ts', 'via.majority']);
 });
 

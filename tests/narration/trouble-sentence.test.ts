@@ -18,7 +18,7 @@ test.each([
   [['3s kill process=client-1'], 'You killed client-1. No writes are being sent.'],
   [
     ['3s fault id=a fault=stall-disk process=store-1', '3s fault id=b fault=stall-disk process=store-2'],
-    'lacks a majority of replicas: the disk of store 2 is stalled.',
+    'No Region has a majority of replicas: the disk of store 1 is stalled, and the disk of store 2 is stalled.',
   ],
   [['3s pauseChangefeed changefeed=cf-1'], 'While cf-1 is paused'],
   [
@@ -60,7 +60,12 @@ const CUT = '6s fault id=cut fault=partition-az az=az-3';
 test.each([
   [8, [CUT], 'degraded', /^You cut off zone 3\. Two readers get no answer, the first since \d\.\d s\.$/],
   [10, [CUT], 'degraded', /ended too soon to tell the whole cost\. Two readers get no answer/],
-  [9, [CUT, '6s kill process=store-2'], 'degraded', /store 2 is down\. Two readers get no answer/],
+  [
+    9,
+    [CUT, '6s kill process=store-2'],
+    'degraded',
+    /store 2 is down, and store 3 is cut off in zone 3\. Two readers get no answer/,
+  ],
   [10, [CUT, '7s heal id=cut'], 'ok', /Reader “\w+” had no answer for \d\.\d s/],
   [
     9,

@@ -4,17 +4,7 @@ import type { CaptureWaits } from '../../systems/ticdc/index.ts';
 import { captureActor, captures, cdcOwner } from '../servers/captures.ts';
 import { etcdLeases, etcdRow } from '../servers/etcd.ts';
 import { ofServer } from './awaited.ts';
-import {
-  endedBy,
-  finding,
-  heaviest,
-  ifStopOr,
-  isStop,
-  lightest,
-  via,
-  WEIGHT_US,
-  withOthers,
-} from './finding.ts';
+import { endedBy, finding, heaviest, ifStopOr, isStop, lightest, ofAll, via, WEIGHT_US } from './finding.ts';
 import type { Found } from './finding.ts';
 import { ofProcess } from './obstacles.ts';
 import { ofEtcd, ofEtcdItself, ofReachingEtcd } from './pd.ts';
@@ -32,7 +22,7 @@ export function ownership(
   const none = (lost: Found) => ({ owner: null, lost });
   const all = captures(at.world, changefeed);
   const away = all.map(({ id }) => ofAbsence(id, at));
-  if (!away.includes(null)) return none(withOthers(lightest(away), away));
+  if (!away.includes(null)) return none(ofAll(away));
   // The second cluster has a capture and an etcd of its own.
   const isUpstream = all[0]?.cluster === 'upstream';
   const etcd = isUpstream ? via(['via.etcd'], ofEtcdItself(at)) : null;

@@ -1,4 +1,4 @@
-import { needsAction } from '../../model/cause.ts';
+import { haveSameRoot, needsAction, rootsOf } from '../../model/cause.ts';
 import type { Cause, CauseEnd } from '../../model/cause.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
@@ -70,21 +70,37 @@ function isHeavier(a: Found, b: Found): boolean {
   return isStop(a) && (a.since ?? Infinity) < (b.since ?? Infinity);
 }
 
-/** What holds a majority back: the obstacle of the slowest member that it cannot do without. */
+/**
+ * What holds a majority back: the obstacle of the slowest member that it cannot do without. A failure that would leave a majority
+ * by itself is named with the older ones.
+ */
 export function ofMajority<M>(
   members: readonly M[],
   obstacleOf: (member: M) => Found,
   isEnough: (some: readonly M[]) => boolean,
 ): Found {
-  const all = members.map((member) => ({ member, found: obstacleOf(member) }));
-  const noWorseThan = (limit: Found) =>
-    all.filter(({ found }) => !isHeavier(found, limit)).map(({ member }) => member);
-  const obstacles = all.map(({ found }) => found);
-  return withOthers(lightest(obstacles.filter((each) => isEnough(noWorseThan(each)))), obstacles);
+  const own = members.map(obstacleOf);
+  const obstacles = own.map((each) => withAlike(each, own));
+  const noWorseThan = (limit: Found) => members.filter((_, i) => !isHeavier(own[i] ?? null, limit));
+  const slowest = lightest(own.filter((each) => isEnough(noWorseThan(each))));
+  const found = withAlike(slowest, own);
+  if (found === null || !isStop(found) || !needsAction(found)) return found;
+  if (!isEnough(members.filter((_, i) => !isSameFailure(found, obstacles[i] ?? null)))) return found;
+  const others = obstacles.flatMap((each, i) => (isHeavier(slowest, own[i] ?? null) ? [] : (each ?? [])));
+  return together(found, others);
 }
 
-/** Names all processes that are down, or all that are paused, where the return of any one would help. */
-export function withOthers(found: Found, all: readonly Found[]): Found {
+/** What stops all of several members, of which any one would do. */
+export function ofAll(obstacles: readonly Found[]): Found {
+  return ofMajority(
+    obstacles,
+    (each) => each,
+    (some) => some.length > 0,
+  );
+}
+
+/** Names all processes that are down, or all that are paused. */
+function withAlike(found: Found, all: readonly Found[]): Found {
   const kind = found?.says[0];
   if (found === null || (kind !== 'cause.down' && kind !== 'cause.paused')) return found;
   const alike = all.flatMap((each) => (each?.says[0] === kind ? [each] : []));
@@ -95,6 +111,22 @@ export function withOthers(found: Found, all: readonly Found[]): Found {
     says: [kind, who.join(', ')],
     since: Math.max(...alike.map(({ since }) => since ?? 0)),
   };
+}
+
+/** One fault can stand in the way of several members, with other words for each. */
+function isSameFailure(a: Finding, b: Found): boolean {
+  return b !== null && (haveSameRoot(a, b) || (a.fault !== null && a.fault === b.fault));
+}
+
+/** The repair of `main` ends the wait, so its processes come first. */
+function together(main: Finding, all: readonly Finding[]): Finding {
+  const failures = all
+    .filter((each) => all.find((other) => isSameFailure(each, other)) === each)
+    .sort((a, b) => (a.since ?? 0) - (b.since ?? 0) || (a.says.join() < b.says.join() ? -1 : 1));
+  const roots = [...new Map(failures.flatMap(rootsOf).map((says) => [says.join(), says])).values()];
+  if (roots.length < 2) return main;
+  const who = [...new Set([main, ...failures].flatMap((each) => each.who))];
+  return { ...main, who, says: ['cause.several', roots] };
 }
 
 export function via(link: ChainLink, found: Found): Found {

@@ -49,7 +49,10 @@ export function ofQuorum(
   at: Present,
   also: (voter: ProcessId) => Found = () => null,
 ): Found {
-  return ofMajority(voters, (voter) => heaviest(between(asker, voter, at), also(voter)), isMajority);
+  // The disk of a process that has stopped does not matter.
+  const ofVoter = (voter: ProcessId) =>
+    ofProcess(voter, at) ?? heaviest(between(asker, voter, at), also(voter));
+  return ofMajority(voters, ofVoter, isMajority);
 }
 
 /** What keeps `asker` from whoever leads, or may lead next. */

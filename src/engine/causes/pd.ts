@@ -2,7 +2,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import { ETCD, etcdMembersOf } from '../servers/members.ts';
 import { etcdInside, pdLeader, pdMembers, pdOf } from '../servers/pd.ts';
-import { endedBy, finding, heaviest, ifStopOr, isStop, lightest, via, withOthers } from './finding.ts';
+import { endedBy, finding, heaviest, ifStopOr, isStop, lightest, ofAll, via } from './finding.ts';
 import type { Found } from './finding.ts';
 import { leadershipOf, ofQuorum, wayToLeader } from './group.ts';
 import type { Group, Leadership } from './group.ts';
@@ -83,7 +83,7 @@ function pdLeadership(at: Present): Leadership {
       return {
         leader: null,
         heirs,
-        lost: ifStopOr(false, etcd) ?? withOthers(lightest(obstacles), obstacles),
+        lost: ifStopOr(false, etcd) ?? ofAll(obstacles),
       };
     return { leader: null, heirs, lost: heaviest(etcd, electing(heaviest(...obstacles))) };
   });

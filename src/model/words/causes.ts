@@ -82,6 +82,9 @@ type RootSentences = {
   'cause.unknown': [];
 };
 
+/** Failures of which none would stop a majority alone, the oldest first. */
+type SeveralSentences = { 'cause.several': [roots: readonly RootStatement[]] };
+
 /** What is waited for on the way to a root. */
 type LinkSentences = {
   'via.owner': [];
@@ -123,11 +126,17 @@ type WaitSentences = {
   'wait.because': [what: WaiterStatement, root: CauseStatement, end: readonly [keyof EndSentences]];
 };
 
-export type CauseStatement = StatementOf<RootSentences>;
+export type RootStatement = StatementOf<RootSentences>;
+export type CauseStatement = RootStatement | StatementOf<SeveralSentences>;
 export type ChainLink = StatementOf<LinkSentences> | ViewHeld;
 export type WaiterStatement = StatementOf<WaiterSentences>;
 export type WaitStatement = StatementOf<WaitSentences>;
-export type CauseSentences = RootSentences & LinkSentences & WaiterSentences & EndSentences & WaitSentences;
+export type CauseSentences = RootSentences &
+  SeveralSentences &
+  LinkSentences &
+  WaiterSentences &
+  EndSentences &
+  WaitSentences;
 
 function are(processes: string): string {
   return processes.includes(', ') ? `${processes.replace(/, (?!.*, )/, ' and ')} are` : `${processes} is`;
@@ -196,6 +205,7 @@ export const rootWords: WordsFor<CauseSentences> = {
   'cause.commits-slow': (meta) => `a commit on ${meta} takes longer than the time between checkpoints`,
   'cause.view-stopped': (reason) => reason,
   'cause.unknown': 'the cause is not known',
+  'cause.several': (roots) => `${roots.slice(0, -1).join(', ')}, and ${roots.at(-1)}`,
 
   'via.owner': 'the owner',
   'via.etcd': 'etcd, which keeps the checkpoint',

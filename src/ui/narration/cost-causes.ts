@@ -1,3 +1,4 @@
+import { rootsOf } from '../../model/cause.ts';
 import { greatestFirst } from '../../model/cost.ts';
 import type { Cost } from '../../model/cost.ts';
 import type { Frame } from '../../model/frame.ts';
@@ -16,7 +17,8 @@ export function causesOf({ effects, costs }: Decided, frame: Frame): string[] {
     .flatMap((effect) => greatestFirst(costs).find((cost) => isBehind(cost, effect)) ?? []);
   // Each figure's main cause comes before anybody's second.
   const ranked = [0, 1].flatMap((place) => greatest.flatMap(({ causes }) => causes[place] ?? []));
-  return [...new Set(ranked.map(({ says }) => tellOnStage(says, frame)))].slice(0, CAUSES_MAX);
+  const told = ranked.map((cause) => rootsOf(cause).map((says) => tellOnStage(says, frame)));
+  return [...new Set(told.flat())].slice(0, Math.max(CAUSES_MAX, told[0]?.length ?? 0));
 }
 
 function isBehind({ of, id, peak }: Cost, effect: Effect): boolean {

@@ -73,7 +73,7 @@ function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined)
 }
 
 function isRootOf(action: Action, { says, who, fault }: Cause): boolean {
-  if (action.do === 'fault') return action.id === fault;
+  if (action.do === 'fault') return action.id === fault && says[0] !== 'cause.several';
   return (
     (action.do === 'kill' || action.do === 'pause') &&
     (says[0] === 'cause.down' || says[0] === 'cause.paused') &&

@@ -70,6 +70,7 @@ export const causesZh: WordsFor<CauseSentences> = {
   'cause.commits-slow': (meta) => `${meta} 每次提交的耗时超过了 checkpoint 的间隔`,
   'cause.view-stopped': (reason) => reason,
   'cause.unknown': '原因不明',
+  'cause.several': (roots) => roots.join('，且 '),
 
   'via.owner': 'changefeed 的 owner',
   'via.etcd': '保存 checkpoint 的 etcd',
