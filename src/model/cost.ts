@@ -9,6 +9,11 @@ export interface CostCause extends Obstacle {
   readonly isFailure: boolean;
 }
 
+export interface Peak extends LagPoint {
+  /** The usual lag at that time. */
+  readonly usualUs: number;
+}
+
 /** An outage of writes or of a reader, or a spike in the lag of a changefeed or view, with what caused it. */
 export interface Cost {
   readonly of: 'writes' | 'reader' | 'changefeed' | 'view';
@@ -17,7 +22,7 @@ export interface Cost {
   readonly from: SimTime;
   readonly to: SimTime;
   /** The highest point of a spike; null for an outage. */
-  readonly peak: LagPoint | null;
+  readonly peak: Peak | null;
   /** One or two, the main one first. */
   readonly causes: readonly CostCause[];
 }

@@ -1,5 +1,5 @@
 import { lastAtOrBelow } from '../../base/bisect.ts';
-import { haveSameRoot, needsAction } from '../../model/cause.ts';
+import { haveSameRoot, isDeadEnd, needsAction, rootsOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
 import type { Cost, CostCause } from '../../model/cost.ts';
 import type { LagPoint } from '../../model/journal.ts';
@@ -11,7 +11,6 @@ import { writeWaits } from '../causes/clients.ts';
 import { causeOf, isStop } from '../causes/finding.ts';
 import { Present } from '../causes/present.ts';
 import { viewCause } from '../causes/view.ts';
-import { START_TS_US } from '../figures/age-log.ts';
 import type { AgeLog } from '../figures/age-log.ts';
 import type { Meter } from '../figures/meter.ts';
 import { changefeedLags, viewsOf } from '../outcome/delivery.ts';
@@ -26,6 +25,9 @@ const JITTER_US = 50_000;
 /** A stretch of time in which every sample found the same cause. */
 export interface Hold extends Omit<CostCause, 'us'> {
   readonly to: SimTime;
+  /** Another cause can hide it. A stop that needs somebody to act has held since it began, and a timer holds until it runs out. */
+  readonly blocksSince: SimTime;
+  readonly blocksUntil: SimTime;
 }
 
 /** What has kept writes, one reader, one changefeed or one view waiting. */
@@ -33,8 +35,12 @@ export class Track {
   /** By their ends. Those of a lag do not overlap. */
   private holds: Hold[] = [];
   private calmPeaks: LagPoint[] = [];
-  /** Stands in for the usual lag until that is known. */
-  private boundUs = 0;
+  /** The most that a healthy cluster takes. It stands in for the usual lag until that is known. */
+  boundUs = 0;
+  /** A lag that is held up has no calm peaks. This is the one that was due, and it replaces the bound from then on. */
+  private duePeak: LagPoint | null = null;
+  /** The first sample at which it had a lag. */
+  private bornAt: SimTime = Infinity;
 
   constructor(
     readonly of: Cost['of'],
@@ -48,24 +54,37 @@ export class Track {
 
   /** Notes a cause that the sample at `now` has found. If it is new, it began at `earliest` or later. */
   note(cause: Cause, previous: SimTime, now: SimTime, earliest: SimTime): void {
-    const { says, chain, fault, sinceMs } = cause;
+    const { says, chain, fault, sinceMs, endsAtMs } = cause;
     const lasting = this.holds.splice(this.endingAfter(previous - 1));
     const known = lasting.find((hold) => haveSameRoot(hold, cause));
     const from = known?.from ?? Math.min(now, Math.max(earliest, Math.round(sinceMs * US_PER_MS)));
     const isFailure =
-      fault !== null || needsAction(cause) || says[0] === 'cause.down' || says[0] === 'cause.paused';
-    const hold = { says, chain, from, isFailure, ...known, to: now };
+      fault !== null ||
+      needsAction(cause) ||
+      rootsOf(cause).some(([kind]) => kind === 'cause.down' || kind === 'cause.paused');
+    const blocksSince = isDeadEnd(cause) ? sinceMs * US_PER_MS : Infinity;
+    const blocksUntil = (endsAtMs ?? 0) * US_PER_MS;
+    const hold = { says, chain, from, isFailure, blocksSince, blocksUntil, ...known, to: now };
     this.holds.push(...lasting.filter((each) => each !== known), hold);
   }
 
-  /** Learns the usual lag from the peaks since the previous sample. `boundUs` is the most that a healthy cluster takes. */
-  notePeaks(log: AgeLog, previous: SimTime, now: SimTime, boundUs: number): void {
+  /** Learns the usual lag from the peaks since the previous sample. `stepUs` is the usual time from one peak to the next. */
+  notePeaks(log: AgeLog, previous: SimTime, now: SimTime, boundUs: number, stepUs: number): void {
     this.boundUs = boundUs;
-    for (const peak of log.curve(previous, now)?.points ?? []) {
-      const since = peak.at - peak.us;
-      if (peak.at <= previous || peak.us > boundUs || since <= START_TS_US) continue;
-      if (!this.between(since, peak.at).some(({ isFailure }) => isFailure)) this.calmPeaks.push(peak);
+    const { points = [], checkpoint = null } = log.curve(previous, now) ?? {};
+    if (checkpoint === null) return;
+    this.bornAt = Math.min(this.bornAt, now);
+    if (this.endedAt === now && !this.isStarting({ at: checkpoint.at, us: checkpoint.ageUs }))
+      this.duePeak ??= { at: now, us: Math.min(boundUs, checkpoint.ageUs + stepUs) };
+    for (const peak of points) {
+      if (peak.at <= previous || peak.us > boundUs || this.isStarting(peak)) continue;
+      if (!this.between(peak.at - peak.us, peak.at).some(isUnusual)) this.calmPeaks.push(peak);
     }
+  }
+
+  /** The lag reaches back to its own beginning. */
+  isStarting({ at, us }: LagPoint): boolean {
+    return at - us <= this.bornAt;
   }
 
   knowsUsual(at: SimTime): boolean {
@@ -73,7 +92,8 @@ export class Track {
   }
 
   usualUs(at: SimTime): number {
-    if (!this.knowsUsual(at)) return this.boundUs;
+    const { duePeak } = this;
+    if (!this.knowsUsual(at)) return duePeak !== null && duePeak.at <= at ? duePeak.us : this.boundUs;
     const count = lastAtOrBelow(this.calmPeaks, (peak) => peak.at <= at) + 1;
     const newest = this.calmPeaks.slice(Math.max(0, count - USUAL_PEAKS.most), count);
     return newest.map(({ us }) => us).sort((a, b) => a - b)[(newest.length - 1) >> 1] ?? 0;
@@ -90,11 +110,18 @@ export class Track {
   truncate(at: SimTime): void {
     this.holds = this.between(-Infinity, at).filter(({ from }) => from < at);
     this.calmPeaks = this.calmPeaks.filter((peak) => peak.at <= at);
+    if ((this.duePeak?.at ?? 0) > at) this.duePeak = null;
+    if (this.bornAt > at) this.bornAt = Infinity;
   }
 
   private endingAfter(at: SimTime): number {
     return lastAtOrBelow(this.holds, ({ to }) => to <= at) + 1;
   }
+}
+
+/** A view that was created again starts anew. */
+function isUnusual({ isFailure, says }: Hold): boolean {
+  return isFailure || says[0] === 'cause.view-backfill';
 }
 
 /** `causes/` knows only the present. This asks it at each of the run's samples, and keeps the answers. */
@@ -130,13 +157,14 @@ export class CauseLog {
       // A stop upstream raises the lag only after the checkpoint has passed what was already on its way.
       const found = isRaised || at.isDisturbed ? ofChangefeed(id, at) : null;
       if (found !== null && (isRaised || isStop(found))) noteLag(track, causeOf(found, 0), excessUs);
-      if (log !== undefined) track.notePeaks(log, previous, now, lateUsOf(id, at));
+      if (log !== undefined)
+        track.notePeaks(log, previous, now, lateUsOf(id, at), run.scenario.config.cdc.minTsIntervalUs);
     }
     for (const view of viewsOf(run)) {
       const [track, log] = [this.track('view', view.id), meter.views.get(view.id)];
       noteLag(track, viewCause(view, at), (view.ageUs ?? 0) - track.usualUs(now));
       if (log !== undefined)
-        track.notePeaks(log, previous, now, lateUsOf(view.changefeed, at) + 2 * view.stepUs);
+        track.notePeaks(log, previous, now, lateUsOf(view.changefeed, at) + 2 * view.stepUs, view.stepUs);
     }
   }
 

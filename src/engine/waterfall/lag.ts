@@ -6,16 +6,20 @@ import type { CauseStatement } from '../../model/words/causes.ts';
 import type { Hold, Track } from '../journal/cause-log.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 
+type Piece = Omit<Hold, 'blocksSince' | 'blocksUntil'>;
+
 /** A healthy cluster does these all the time. */
-const ORDINARY: ReadonlySet<CauseStatement[0]> = new Set([
+export const ORDINARY: ReadonlySet<CauseStatement[0]> = new Set([
   'cause.catching-up',
   'cause.next-round',
+  'cause.redo',
+  'cause.syncpoint',
   'cause.view-checkpoint',
 ]);
 const UNEXPLAINED = { says: ['cause.unknown'], chain: [], isFailure: false } as const;
 
 /** The usual lag takes the pieces of the lowest rank first. */
-function rank({ says }: Hold): number {
+function rank({ says }: Piece): number {
   if (says === UNEXPLAINED.says) return 0;
   return ORDINARY.has(says[0]) ? 1 : 2;
 }
@@ -53,8 +57,8 @@ export function lagRows(track: Track, to: SimTime, lagUs: number): LagRow[] {
 }
 
 /** Covers a stretch without a gap. A cause lasts until the next one begins, if no sample lies between them. */
-function piecesOf(track: Track, from: SimTime, to: SimTime): Hold[] {
-  const pieces: Hold[] = [];
+function piecesOf(track: Track, from: SimTime, to: SimTime): Piece[] {
+  const pieces: Piece[] = [];
   const reach = (end: SimTime) => {
     const last = pieces.at(-1);
     const start = last?.to ?? from;
