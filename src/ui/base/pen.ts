@@ -38,6 +38,11 @@ export function widthOf(pen: Pen, words: string, lettering: Lettering): number {
   return textWidth(words, fontOf(pen, lettering));
 }
 
+/** Of the letters themselves. Chinese ones are the highest. */
+export function heightOf(pen: Pen, lettering: Lettering): number {
+  return 0.9 * fontOf(pen, lettering).px;
+}
+
 /** As much of `words` as fits into `width`, with an ellipsis. */
 export function shortened(pen: Pen, words: string, width: number, lettering: Lettering): string {
   return fit(words, fontOf(pen, lettering), width);

@@ -1,6 +1,6 @@
 import { grown, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
-import { widthOf } from '../base/pen.ts';
+import { heightOf, widthOf } from '../base/pen.ts';
 import type { Pen } from '../base/pen.ts';
 import type { Plot, PlotLayer, TimeAxis } from '../chart/chart.ts';
 import { yOf } from '../chart/plot.ts';
@@ -13,7 +13,6 @@ import { say } from '../strings/index.ts';
 
 const TITLE_H = 24;
 const CHEVRON_PX = 16;
-const LETTER_H = 10;
 const GAP_PX = 6;
 
 /** The chart's title is a button: above the first plot, or on a phone inside it. */
@@ -81,11 +80,12 @@ function titleBox(pen: Pen, layout: StageLayout): Rect {
   const { words, left, top, height } = titleOf(layout);
   // The size of `--label` in `story.css`.
   const lettering = { colour: pen.colours.ink, size: Math.max(12 / pen.unit, 15), weight: 600 };
-  return rect(left, top + (height - LETTER_H) / 2, widthOf(pen, words, lettering) + CHEVRON_PX, LETTER_H);
+  const h = heightOf(pen, lettering);
+  return rect(left, top + (height - h) / 2, widthOf(pen, words, lettering) + CHEVRON_PX, h);
 }
 
 export function boxOf(pen: Pen, note: Text): Rect {
-  const w = widthOf(pen, note.words, note);
+  const [w, h] = [widthOf(pen, note.words, note), heightOf(pen, note)];
   const before = { left: 0, center: w / 2, right: w }[note.align ?? 'left'];
-  return rect(note.x - before, note.y - LETTER_H / 2, w, LETTER_H);
+  return rect(note.x - before, note.y - h / 2, w, h);
 }

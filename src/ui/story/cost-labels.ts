@@ -1,0 +1,105 @@
+import { rootsOf } from '../../model/cause.ts';
+import { greatestFirst } from '../../model/cost.ts';
+import type { Cost, CostCause } from '../../model/cost.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { JournalWindow } from '../../model/journal.ts';
+import type { SeriesWindow } from '../../model/series.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { Stretch } from '../../model/waterfall.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import { tellOnStage } from '../base/cause-words.ts';
+import { silencesOf } from '../chart/silence.ts';
+import type { ChartId } from '../stage/layout.ts';
+import { columnOf } from './design-curves.ts';
+
+/** Chooses the labels of a plot. `cost-notes.ts` places them. */
+
+/** What a plot shows. */
+export type Quantity = ChartId | 'reads';
+
+export interface Label {
+  readonly cost: Cost;
+  readonly cause: CostCause;
+  readonly words: string;
+  readonly from: SimTime;
+}
+
+interface Known {
+  readonly scenario: ScenarioDoc | null;
+  readonly journal: Pick<JournalWindow, 'costs'> | null;
+  readonly series: SeriesWindow | null;
+}
+
+/** The teeth of what is at risk differ by up to this much. */
+const TEETH_US = 500_000;
+
+/** The costs that have raised a quantity, the greatest first. `place` counts the plots: each streaming cluster has one. */
+export function costsOn(quantity: Quantity, place: number, known: Known, frame: Frame, now: SimTime): Cost[] {
+  const of = (kind: Cost['of']) =>
+    greatestFirst((known.journal?.costs ?? []).filter((cost) => cost.of === kind));
+  const { streams, outcome } = frame;
+  switch (quantity) {
+    case 'reads':
+      return of('reader');
+    case 'view-age':
+      return of('view').filter(({ id }) =>
+        streams.length === 1 ? place === 0 : id.startsWith(`${streams[place]?.id}/`),
+      );
+    case 'latency':
+      return silencesOf(outcome.service.gaps, now).flatMap((silence) => outagesIn(silence, of('writes')));
+    case 'lag':
+      return of('changefeed');
+    case 'rpo':
+      return of('changefeed').filter((cost) => raisesRisk(cost, known));
+    default:
+      return [];
+  }
+}
+
+/** A label for each root. Many views or readers can wait for the same thing at once, which is told once. */
+export function labelsOf(costs: readonly Cost[], names: Pick<Frame, 'azs' | 'tables'>): Label[] {
+  const all = costs.flatMap((cost) =>
+    cost.causes.flatMap((cause) =>
+      rootsOf(cause).map((says) => ({
+        cost,
+        cause,
+        words: tellOnStage(says, names),
+        from: Math.max(cause.from, cost.from),
+      })),
+    ),
+  );
+  return all.filter(
+    (label) => all.find(({ words, cost }) => words === label.words && isDuring(cost, label.cost)) === label,
+  );
+}
+
+/** Cached timestamps, or a lack of writes, can hide a wait for a while. The label begins with the shade. */
+function outagesIn(silence: Stretch, outages: readonly Cost[]): Cost[] {
+  // A request that is only being finished is ordinary work.
+  const own = outages.filter(
+    (cost) => isDuring(silence, cost) && cost.causes[0]?.says[0] !== 'cause.retrying',
+  );
+  const failures = own.filter(({ causes }) => causes[0]?.isFailure === true);
+  return (failures.length > 0 ? failures : own).map((cost) => ({
+    ...cost,
+    from: Math.max(cost.from, silence.from),
+  }));
+}
+
+/**
+ * Without a redo log, what is at risk saws up to a syncpoint interval above the usual lag. Only a failure that lifts it above
+ * those teeth is its cause.
+ */
+function raisesRisk({ id, from, to, peak, causes: [main] }: Cost, { scenario, series }: Known): boolean {
+  if (peak === null || main?.isFailure !== true) return false;
+  const spec = scenario?.cluster.changefeeds.find((each) => each.id === id);
+  const intervalUs = spec?.redo === undefined ? (spec?.syncpointIntervalUs ?? 0) : 0;
+  return columnOf(series, 'data-at-risk', from, to, US_PER_MS).some(
+    ({ value }) => value > intervalUs + peak.usualUs + TEETH_US,
+  );
+}
+
+function isDuring(a: Stretch, b: Stretch): boolean {
+  return a.from <= b.to && b.from <= a.to;
+}
