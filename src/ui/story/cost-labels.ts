@@ -25,8 +25,10 @@ export interface Label {
   readonly from: SimTime;
 }
 
+type Protection = Pick<ScenarioDoc['cluster']['changefeeds'][number], 'id' | 'redo' | 'syncpointIntervalUs'>;
+
 interface Known {
-  readonly scenario: ScenarioDoc | null;
+  readonly scenario: { readonly cluster: { readonly changefeeds: readonly Protection[] } } | null;
   readonly journal: Pick<JournalWindow, 'costs'> | null;
   readonly series: SeriesWindow | null;
 }

@@ -4,7 +4,6 @@ import type { Frame } from '../../model/frame.ts';
 import type { SeriesWindow } from '../../model/series.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
-import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rect } from '../base/geometry.ts';
 import type { Pen } from '../base/pen.ts';
 import { boxOf } from './chart-notes.ts';
@@ -12,7 +11,7 @@ import { costsOn, labelsOf } from './cost-labels.ts';
 import { placeOf, roomOf } from './cost-notes.ts';
 
 const S = US_PER_S;
-const FRAME = { azs: [], streams: [], tables: null } as unknown as Frame;
+const FRAME = { azs: [] } as Partial<Frame> as Frame;
 const PLOT = rect(0, 0, 400, 100);
 const AXIS = { box: PLOT, window: { from: 0, to: 40 * S } };
 const down = (process: string) => ['cause.down', process] as const;
@@ -37,12 +36,12 @@ test('each root has a label, and one that two costs share at a time is told once
 
 test('data at risk is labelled only where a failure lifts it above its teeth', () => {
   const isLabelled = (cost: Cost, riskMs: number, spec: object) => {
-    const scenario = { cluster: { changefeeds: [{ id: 'cf-1', ...spec }] } } as unknown as ScenarioDoc;
+    const scenario = { cluster: { changefeeds: [{ id: 'cf-1', ...spec }] } };
     const series = {
-      t: [2 * S],
+      t: Float64Array.of(2 * S),
       bucketUs: 1,
-      values: { 'data-at-risk': [riskMs] },
-    } as unknown as SeriesWindow;
+      values: { 'data-at-risk': Float64Array.of(riskMs) },
+    } as SeriesWindow;
     return costsOn('rpo', 0, { scenario, series, journal: { costs: [cost] } }, FRAME, 9 * S).length > 0;
   };
   const [failure, syncpoints] = [spike(1, 3, down('pd-1')), { syncpointIntervalUs: 2 * S }];
