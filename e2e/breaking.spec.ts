@@ -41,7 +41,7 @@ test('a card opens the run at its moment, by keyboard too, and both ways back re
   const shownMs = () => page.evaluate(async () => Math.round((await window.raftide.moment()).at / 1_000));
   await expect(cards.nth(1)).toContainText(/3.004 s.*the rule’s step/);
   await expect(page.locator('.fork-card [data-mark]')).toHaveText(['6503 ms', '4001 ms']);
-  await expect(page.locator('.history')).toContainText('write to etcd: 3.5 s on its way');
+  await expect(page.locator('.lanes')).toContainText('write to etcd: 3.5 s on its way');
   const { violations } = await axeOn(page).analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
 
@@ -59,7 +59,7 @@ test('a card opens the run at its moment, by keyboard too, and both ways back re
 test('a race grows step by step, is saved as SVG, and is cards on a phone', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await open(page, '#/late-heartbeat?break=R-READ-CTX-UNIQUE');
-  const history = page.locator('.history');
+  const history = page.locator('.lanes');
   await expect(history).toContainText('heartbeat reply: 4.0 s on its way', { timeout: 30_000 });
   await expect(page.locator('.fork-notes')).toContainText('Key k is aa-t000k0000.');
   await expect(page.locator('.fork-harm')).toBeInViewport({ ratio: 1 });
@@ -71,11 +71,11 @@ test('a race grows step by step, is saved as SVG, and is cards on a phone', asyn
   await page.keyboard.press('Escape');
 
   for (let i = 0; i < 9; i++) await page.keyboard.press('ArrowLeft');
-  await expect(history.locator('.history-number')).toHaveText(['1']);
+  await expect(history.locator('.lanes-number')).toHaveText(['1']);
   await expect(history).not.toContainText(/term 7|With the rule|heartbeat reply/);
   await page.keyboard.press('ArrowRight');
   await page.getByRole('button', { name: 'Next step' }).click();
-  await expect(history.locator('.history-number')).toHaveText(['1', '2', '3']);
+  await expect(history.locator('.lanes-number')).toHaveText(['1', '2', '3']);
   await expect(history).toContainText('leads Region 1, term 7');
 
   await page.setViewportSize({ width: 390, height: 844 });

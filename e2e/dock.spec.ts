@@ -49,6 +49,7 @@ test('the mouse alone follows an election message by message', async ({ page }) 
   await open(page, '#/a-store-dies?t=4.6s');
   await page.locator('.stage [data-ref="region:6"]').click();
   const messages = await openTool(page, 'Messages');
+  await messages.getByRole('button', { name: 'All messages' }).click();
   await expect(messages.getByRole('button', { name: 'Region 6' })).toHaveAttribute('aria-pressed', 'true');
   const seen: string[] = [];
   while (seen.at(-1) !== 'leader' && seen.length < 30) {

@@ -2,17 +2,18 @@ import { axeOn } from './axe.ts';
 import { expect, frameOf, inspector, momentOf, openAt, openTool, test } from './helpers.ts';
 
 test('the space-time diagram shows by keyboard what caused a message, and goes to it', async ({ page }) => {
-  await openAt(page, 'first-light', '6.2s');
+  await openAt(page, 'first-light', '6.2s&messages=all');
   const { fingerprint } = await momentOf(page);
   await openTool(page, 'Messages');
   const diagram = page.getByRole('button', { name: /^Messages\./ });
   await expect(page.getByRole('button', { name: 'Store 1', exact: true })).toBeVisible();
   await page.evaluate(() => window.raftide.idle());
   await diagram.focus();
-  for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowLeft');
   const chain = page.locator('[data-view=spacetime] [aria-live=polite]');
+  const chosen = chain.getByRole('button').last();
+  do await page.keyboard.press('ArrowLeft');
+  while (!(await chosen.innerText()).startsWith('append: write'));
   await expect(chain).toContainText('Caused by');
-  await expect(chain).toContainText('raw.write, client-1');
   await page.keyboard.press('Enter');
   await page.evaluate(() => window.raftide.idle());
   // The message is in flight at the moment gone to, so the inspector knows all of it.
@@ -27,16 +28,12 @@ test('the space-time diagram shows by keyboard what caused a message, and goes t
   expect((await momentOf(page)).fingerprint).toBe(fingerprint);
 });
 
-test('the diagram folds quiet time, shows more or less, hides a process and shows it again @full', async ({
-  page,
-}) => {
-  await openAt(page, 'first-light', '6.2s');
+test('the diagram shows more or less, hides a process and shows it again @full', async ({ page }) => {
+  await openAt(page, 'first-light', '6.2s&messages=all');
   await openTool(page, 'Messages');
   await expect(page.getByRole('status', { name: '10 ms across' })).toBeVisible();
   await page.getByRole('button', { name: 'Show more time' }).click();
   await expect(page.getByRole('status', { name: '20 ms across' })).toBeVisible();
-  await page.getByRole('button', { name: 'By order' }).click();
-  await expect(page.getByRole('button', { name: 'By order', pressed: true })).toBeVisible();
   await page.getByRole('button', { name: 'Store 2', exact: true }).hover();
   await page.getByRole('button', { name: 'Hide store-2' }).click();
   await expect(page.getByRole('button', { name: 'Store 2', exact: true })).toHaveCount(0);
@@ -47,7 +44,7 @@ test('the diagram folds quiet time, shows more or less, hides a process and show
 });
 
 test('the mouse goes from message to message, and chooses which kinds are drawn', async ({ page }) => {
-  await openAt(page, 'first-light', '6.2s');
+  await openAt(page, 'first-light', '6.2s&messages=all');
   const messages = await openTool(page, 'Messages');
   const at = async () => (await momentOf(page)).at;
   await messages.getByRole('button', { name: 'Next message' }).click();
@@ -60,7 +57,7 @@ test('the mouse goes from message to message, and chooses which kinds are drawn'
   await expect(none).toHaveCount(0);
   await messages.getByRole('button', { name: 'Kinds' }).click();
   const kinds = page.getByRole('dialog', { name: 'Messages to show' }).getByRole('checkbox');
-  await expect(kinds).toHaveCount(8);
+  await expect(kinds).toHaveCount(9);
   for (const kind of await kinds.all()) await kind.uncheck();
   await expect(none).toBeVisible();
   for (const kind of await kinds.all()) await kind.check();

@@ -89,7 +89,7 @@ test('a click ends the script, and one Undo takes quick clicks back together', a
 test('clicks during slow motion all act, and get one answer', async ({ page }) => {
   await openFirst(page, '10s');
   for (const verb of [/^Move leader/, /^Split/, /^Merge/]) await button(page, verb).click();
-  await expect(caption(page)).toContainText(/^You merged Region 4 into 5\./);
+  await expect(caption(page)).toContainText(/^You moved .*, split .* and merged Region 4 into 5\./);
   await pause(page);
   await seek(page, '13s');
   await expect(page.getByRole('columnheader', { name: 'Since your 3 clicks' })).toBeVisible();

@@ -55,7 +55,7 @@ const UI_ROWS = [
   ['narration'],
   ['state'],
   ['widgets'],
-  ['glossary', 'actions', 'causes'],
+  ['glossary', 'actions', 'causes', 'lanes', 'image'],
   ['stage'],
   ['tide', 'chart'],
   ['pictures', 'reads', 'transactions', 'transport', 'trade-off'],

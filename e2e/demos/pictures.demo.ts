@@ -145,7 +145,8 @@ for (const story of DIAL_IDS.filter((id) => id !== 'a-store-dies'))
   });
 
 test('the dock', async ({ page }) => {
-  await start(page, 'a-store-dies', { at: '4.973s', view: 'messages', size: { ...size, height: 900 } });
+  await start(page, 'a-store-dies', { at: '6s', view: 'messages', size: { ...size, height: 900 } });
+  await expect(page.locator('[data-view=flow][aria-busy=false]')).toBeVisible();
   await page.waitForLoadState('networkidle');
   await keep(page, 'dock');
 });
@@ -163,7 +164,7 @@ test.describe('other screens', () => {
 
   test('Why it broke', async ({ page }) => {
     await open(page, '#/late-heartbeat?break=R-READ-CTX-UNIQUE');
-    await expect(page.locator('.history svg')).toBeVisible(SLOWLY);
+    await expect(page.locator('.lanes svg')).toBeVisible(SLOWLY);
     await keep(page, 'why');
   });
 

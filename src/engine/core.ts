@@ -34,7 +34,7 @@ import { committedIn } from './frames/committed.ts';
 import { frameOf } from './frames/frame.ts';
 import { WriteFollower } from './experiment/follow-write.ts';
 import { SORTER_FILTER, sorterViewOf } from './frames/sorter.ts';
-import { spaceTimeOf } from './frames/spacetime.ts';
+import { type MessageView, spaceTimeOf } from './frames/spacetime.ts';
 import { Delivered } from './journal/delivered.ts';
 import { Journal } from './journal/journal.ts';
 import { ITEMS_BETWEEN, ITEMS_BETWEEN_SPARSE, Keyframes } from './history/keyframes.ts';
@@ -503,11 +503,16 @@ export class EngineCore implements Omit<
     return this.past.delivered.contentOf(name, this.run.world);
   }
 
-  spaceTime(from: SimTime, to: SimTime, region: RegionId = 0): SpaceTime {
+  spaceTime(
+    from: SimTime,
+    to: SimTime,
+    region: RegionId = 0,
+    contentOf?: MessageView['contentOf'],
+  ): SpaceTime {
     const { history } = this;
     if (history === null) throw new AssertionError('an engine without history cannot draw the past');
     const copy = this.givenUp(history.keyframes.nearest(Math.max(0, from - 1), this.document));
-    return spaceTimeOf(copy, Math.max(0, from), to, Math.max(this.newestAt, this.at), region);
+    return spaceTimeOf(copy, Math.max(0, from), to, Math.max(this.newestAt, this.at), { region, contentOf });
   }
 
   committed(process: ProcessId, since: Followed): Committed | null {

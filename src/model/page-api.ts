@@ -86,7 +86,7 @@ export interface Showing {
   /** `instruments` opens the dock, and `story` closes it. */
   readonly look?: 'story' | 'instruments' | 'lesson';
   readonly theme?: 'system' | 'light' | 'dark' | 'contrast';
-  /** A part of the stage, a board, or a tool of the dock. `spacetime` is Messages. */
+  /** A part of the stage, a board, or a tool of the dock. `spacetime` is Messages with all messages, where `messages` prefers the last action's flow. */
   readonly view?:
     | ('map' | 'tide' | 'latency' | 'streams' | 'stores' | 'regions')
     | ('checks' | 'log' | 'messages' | 'spacetime' | 'inspector' | 'rules' | 'variant')

@@ -1,3 +1,4 @@
+import type { MessageContent } from './flow.ts';
 import type { FlightFamily, FlightShape } from './frame.ts';
 import type { ProcessId } from './ids.ts';
 import type { SimTime } from './time.ts';
@@ -51,6 +52,8 @@ export interface SpaceTimeMessage {
   readonly dropped: boolean;
   /** It waits behind a cut or for a handshake, and may still arrive. */
   readonly waits?: true;
+  /** Only the page asks for it. */
+  readonly content?: MessageContent;
 }
 
 /** Something observed that a reader of the diagram wants to see as a mark on a process's line. */

@@ -71,6 +71,20 @@ export class Controls {
     return (await buttons.allTextContents()).map((words, i) => ({ words, element: buttons.nth(i) }));
   }
 
+  /** Presses the sentence's button where it has one. */
+  async openFlow(): Promise<string[] | null> {
+    const offer = this.page.locator('[data-flow-offer]');
+    if (await offer.isVisible()) await this.click('flow', offer);
+    else await this.raftide.show({ view: 'messages' });
+    await this.settle();
+    const shown = this.page.locator('[data-view=flow][aria-busy=false], [data-view=spacetime]');
+    await shown.waitFor({ timeout: this.timeoutMs });
+    if ((await shown.getAttribute('data-view')) !== 'flow') return null;
+    return shown
+      .locator('.flow-arrow')
+      .evaluateAll((arrows) => arrows.map(({ ariaLabel }) => ariaLabel ?? ''));
+  }
+
   async askWhy(): Promise<void> {
     const button = this.page.locator('[data-break-offer]:not([data-secondary])');
     await this.raftide.sentence();

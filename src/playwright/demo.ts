@@ -226,6 +226,13 @@ export class Demo {
     return must(table, 'the table of a range');
   }
 
+  /** Opens Messages on the flow of the last action, and answers with its arrows, such as `'PD → Store 1: split'`. Null if it has none. */
+  async flow(): Promise<string[] | null> {
+    await this.raftide.pause();
+    await this.controls.showEverything();
+    return this.controls.openFlow();
+  }
+
   /* ---- lessons: a move answers with the page's sentence -- */
 
   /** Presses a lesson's button, and waits at the next stop, which may be the first of the next step. */

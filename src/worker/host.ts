@@ -34,6 +34,8 @@ import { Latest } from './latest.ts';
 import type { Changed, EngineCalls, Loaded, Met, Moved, Refused, TraceFormat } from './protocol.ts';
 import { LIVES_FILTER, TxnLives } from '../model/txn-lives.ts';
 import type { Failure, Work } from '../engine/fork/index.ts';
+import type { Recorder } from '../engine/flow/index.ts';
+import type { Flow, FlowSpec } from '../model/flow.ts';
 import type { Fork, RuleVerdict } from '../model/fork.ts';
 import type { WriteReplay } from '../engine/waterfall/replay.ts';
 import type { Waterfall, WriteId } from '../model/waterfall.ts';
@@ -45,6 +47,7 @@ const NEAR_US = 5_000_000;
 
 /** Loaded on first use: a story plays without inspections, reports or English. */
 const readings = () => import('../engine/readings.ts');
+const flows = () => import('../engine/flow/index.ts');
 
 /** How frames and marks leave the host. */
 export interface Carrier<F, M> {
@@ -67,6 +70,7 @@ function noWork() {
     captionFinders: new Latest<ReturnType<EngineCore['findCaptions']>>(),
     followers: new Latest<ReturnType<EngineCore['followWrite']>>(),
     writeReplays: new Latest<WriteReplay>(),
+    recorders: new Latest<Recorder>(),
     forks: new Latest<Search<Fork>>(),
     ruleSearches: new Latest<Search<RuleVerdict>>(),
     comparisons: new Latest<Result<Comparison>>(),
@@ -250,6 +254,15 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return within(budgetMs, () => replay.advance(engine.newest, SLICE_ITEMS)) ? replay.waterfall : 'pending';
   }
 
+  async flow(spec: FlowSpec, budgetMs: number): Promise<Flow | null | 'pending'> {
+    const { flowOf, recordedUntil, Recorder } = await flows();
+    const { engine } = this;
+    const begin = () => new Recorder(engine.copyAt(spec.from - 1));
+    const recorder = this.work.recorders.get(engine.doc.commands, [spec.from], begin);
+    if (!within(budgetMs, () => recorder.advance(recordedUntil(spec), SLICE_ITEMS))) return 'pending';
+    return recorder.isFull ? null : flowOf(spec, recorder.recording);
+  }
+
   async findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes> {
     const { engine } = this;
     const finder = this.work.captionFinders.get(engine.doc, [], () => engine.findCaptions());
@@ -303,7 +316,10 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   delivered: EngineCalls['delivered'] = async (after, favourite) => this.engine.delivered(after, favourite);
   heat: EngineCalls['heat'] = async (from, to, columnsMax, bandsMax) =>
     this.engine.heat(from, to, columnsMax, bandsMax);
-  spaceTime: EngineCalls['spaceTime'] = async (from, to, region) => this.engine.spaceTime(from, to, region);
+  spaceTime: EngineCalls['spaceTime'] = async (from, to, region) => {
+    const { contentOf } = await flows();
+    return this.engine.spaceTime(from, to, region, contentOf);
+  };
   written: EngineCalls['written'] = async () => (await readings()).written(this.engine);
   committed: EngineCalls['committed'] = async (process, since) => this.engine.committed(process, since);
   prospects: EngineCalls['prospects'] = async () => (await this.drilling()).prospects();

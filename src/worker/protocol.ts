@@ -24,6 +24,7 @@ import type { ChangefeedId, ProcessId, RegionId } from '../model/ids.ts';
 import type { JournalWindow, MessageName, RaftMessageContent, RaftMessageRow } from '../model/journal.ts';
 import type { RangeFigures, TimeRange } from '../model/range.ts';
 import type { Report } from '../model/report.ts';
+import type { Flow, FlowSpec } from '../model/flow.ts';
 import type { SorterView } from '../model/sorter-view.ts';
 import type { SpaceTime } from '../model/spacetime.ts';
 import type { Summary } from '../model/summary.ts';
@@ -155,6 +156,8 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
    * shown as that message.
    */
   spaceTime(from: SimTime, to: SimTime, region?: RegionId): Promise<SpaceTime>;
+  /** The messages of one command. Ask again while the answer is `pending`. Null if too much happened to choose from. */
+  flow(spec: FlowSpec, budgetMs: number): Promise<Flow | null | 'pending'>;
   /** The run up to its newest moment as the text of a file that another tool opens. */
   exportTrace(format: TraceFormat): Promise<Result<string>>;
   /** One run of a hunt, from start to end. It does not touch the loaded run. */

@@ -9,6 +9,7 @@ export const OTHER_CHOICES: Required<Chosen> = {
   openZone: 'az-2',
   seriesOn: ['write-p99', 'age:mv/total'],
   showsWholeRun: true,
+  showsAllMessages: true,
   range: { from: 50_000, to: 150_000 },
   zoom: { from: 20_000, to: 180_500 },
 };

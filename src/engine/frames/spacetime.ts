@@ -1,7 +1,9 @@
+import type { MessageContent } from '../../model/flow.ts';
 import type { RegionId } from '../../model/ids.ts';
 import type { SpaceTime, SpaceTimeItem, SpaceTimeMessage, SpaceTimeNote } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { Message } from '../../sim/actor.ts';
 import type { Delivery, Item } from '../../sim/item.ts';
 import { isLoss, type Prospect } from '../../sim/prospects.ts';
 import type { World } from '../../sim/world.ts';
@@ -10,6 +12,13 @@ import type { Run } from '../run/run.ts';
 
 /** More than this nobody can read, and a diagram of it would take long to send. */
 export const SPACETIME_ITEMS_MAX = 12_000;
+
+/** How messages are written down. */
+export interface MessageView {
+  /** A batch of Raft messages that has one for this Region is written down as that message. */
+  readonly region: RegionId;
+  readonly contentOf?: ((message: Message) => MessageContent) | undefined;
+}
 
 /** What is worth a mark on a line: turns of the story, not its every step. */
 const NOTABLE: ReadonlySet<TraceKind> = new Set<TraceKind>([
@@ -53,14 +62,14 @@ const NOTABLE: ReadonlySet<TraceKind> = new Set<TraceKind>([
 
 /**
  * Handles everything in `[from, to]` up to the moment `known` again on `run`, a copy that stands before `from` and is given up afterwards, and
- * writes down what it handles. A batch of Raft messages that has one for `region` is written down as that message.
+ * writes down what it handles.
  */
 export function spaceTimeOf(
   run: Run,
   from: SimTime,
   to: SimTime,
   known: SimTime,
-  region: RegionId,
+  view: MessageView,
 ): SpaceTime {
   if (from > 0 && run.world.now < from) run.advance(from - 1, Infinity);
   const items: SpaceTimeItem[] = [];
@@ -69,16 +78,8 @@ export function spaceTimeOf(
     if (NOTABLE.has(record.event.kind)) notes.push(noteOf(record));
   };
   const until = Math.min(to, known);
-  while (run.nextAt <= until && items.length < SPACETIME_ITEMS_MAX) {
-    const { world } = run;
-    const next = world.nextAt === run.nextAt ? world.nextItem() : null;
-    const prospect = next?.type === 'deliver' ? world.prospect(next) : 'arrives';
-    const { handled } = world;
-    if (!run.step()) break;
-    // A message that waits is handled again when it arrives or is lost.
-    if (next !== null && world.handled > handled && prospect !== 'waits')
-      items.push(itemOf(next, world, prospect, region));
-  }
+  const note = (item: Item, prospect: Prospect) => items.push(itemOf(item, run.world, prospect, view));
+  while (run.nextAt <= until && items.length < SPACETIME_ITEMS_MAX && handleNext(run, note));
   const cut = items.length >= SPACETIME_ITEMS_MAX;
   const { world } = run;
   return {
@@ -89,19 +90,31 @@ export function spaceTimeOf(
       ...world
         .backlogs()
         .filter(({ dueAt }) => dueAt >= from)
-        .map((waiting) => messageOf(waiting, world, 'waits', region)),
-      ...world.flights().map((flight) => messageOf(flight, world, world.prospect(flight), region)),
+        .map((waiting) => messageOf(waiting, world, 'waits', view)),
+      ...world.flights().map((flight) => messageOf(flight, world, world.prospect(flight), view)),
     ],
     notes,
     cut,
   };
 }
 
-function itemOf(item: Item, world: World, prospect: Prospect, region: RegionId): SpaceTimeItem {
+/** Takes one step of a run, and passes the queue item that it handled, if any, to `note`. False once the run has ended. */
+export function handleNext(run: Run, note: (item: Item, prospect: Prospect) => void): boolean {
+  const { world } = run;
+  const next = world.nextAt === run.nextAt ? world.nextItem() : null;
+  const prospect = next?.type === 'deliver' ? world.prospect(next) : 'arrives';
+  const { handled } = world;
+  if (!run.step()) return false;
+  // A message that waits is handled again when it arrives or is lost.
+  if (next !== null && world.handled > handled && prospect !== 'waits') note(next, prospect);
+  return true;
+}
+
+function itemOf(item: Item, world: World, prospect: Prospect, view: MessageView): SpaceTimeItem {
   const { seq, cause } = item;
   const common = { seq, cause, at: world.now, process: item.to };
   if (item.type === 'deliver')
-    return { ...common, type: 'message', label: '', message: messageOf(item, world, prospect, region) };
+    return { ...common, type: 'message', label: '', message: messageOf(item, world, prospect, view) };
   switch (item.type) {
     case 'timer':
       return { ...common, type: 'timer', label: item.timer?.kind ?? '', message: null };
@@ -114,7 +127,12 @@ function itemOf(item: Item, world: World, prospect: Prospect, region: RegionId):
   }
 }
 
-function messageOf(flight: Delivery, world: World, prospect: Prospect, region: RegionId): SpaceTimeMessage {
+function messageOf(
+  flight: Delivery,
+  world: World,
+  prospect: Prospect,
+  { region, contentOf }: MessageView,
+): SpaceTimeMessage {
   const { seq, cause, from, to, sentAt, dueAt } = flight;
   const message = partFor(flight.message, region);
   return {
@@ -131,6 +149,7 @@ function messageOf(flight: Delivery, world: World, prospect: Prospect, region: R
     bytes: message.bytes,
     dropped: isLoss(prospect),
     ...(prospect === 'waits' && { waits: true }),
+    ...(contentOf !== undefined && { content: contentOf(message) }),
   };
 }
 

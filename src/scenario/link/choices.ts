@@ -25,6 +25,8 @@ export interface Choices {
   /** The curves that were added to the chart. */
   readonly seriesOn: readonly LineId[];
   readonly showsWholeRun: boolean;
+  /** Messages shows all of them, although the last action has a flow. */
+  readonly showsAllMessages: boolean;
   /** The range that is selected in the chart. Its table, the log and Compare are about it. */
   readonly range: TimeRange | null;
   /** The range that fills the chart. */
@@ -74,6 +76,12 @@ const CHOICES: { readonly [K in keyof Choices]: Choice<Choices[K]> } = {
     read: (text) => (/^[\w:,./-]{1,4096}$/.test(text) ? (text.split(',') as LineId[]) : undefined),
   },
   showsWholeRun: { usual: false, param: 'whole', read: (text) => text === 'true' || undefined },
+  showsAllMessages: {
+    usual: false,
+    param: 'messages',
+    write: () => 'all',
+    read: (text) => text === 'all' || undefined,
+  },
   range: { ...RANGE, param: 'range' },
   zoom: { ...RANGE, param: 'zoom' },
 };

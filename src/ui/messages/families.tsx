@@ -48,7 +48,8 @@ const FamilyDot = memo(function FamilyDot({ family, on }: { family: FlightFamily
 
 /** The families with their colours and how many messages of each are in flight. A click hides or shows one. */
 export function FamiliesCard(place: CardPlace) {
-  const { store } = usePage();
+  const { store, controller } = usePage();
+  const showsPd = useUi((state) => state.diagram.showsPd);
   const { off, flights } = useUi((state) => ({ off: state.familiesOff, flights: state.shown?.flights }));
   const toggle = (family: FlightFamily) =>
     store.setState({
@@ -73,6 +74,14 @@ export function FamiliesCard(place: CardPlace) {
           </label>
         );
       })}
+      <label className="mt-1 flex min-h-[24px] items-center gap-2 border-t border-hairline pt-1">
+        <input
+          type="checkbox"
+          checked={showsPd}
+          onChange={() => controller.setDiagram({ showsPd: !showsPd })}
+        />
+        {say.spacetime.withinPd}
+      </label>
     </FloatingCard>
   );
 }

@@ -19,6 +19,8 @@ const PROCESSES = [
   row('r-store-101', 'store', 'recovery'),
   row('store-1', 'store'),
   row('client-1', 'client'),
+  row('pd-1', 'pd'),
+  row('pd-2', 'pd'),
 ];
 const message = (seq: number, sentAt: number, dueAt: number): SpaceTimeMessage => ({
   seq,
@@ -52,47 +54,54 @@ const diagram = (messages: readonly SpaceTimeMessage[]): SpaceTime => ({
 });
 const layout = (
   messages: readonly SpaceTimeMessage[],
-  axis: 'time' | 'order',
   hidden: string[] = [],
   region: number | null = null,
+  showsPd = false,
 ) =>
   layoutSpaceTime({
     diagram: diagram(messages),
     processes: PROCESSES,
-    filter: { region, process: null, hidden, familiesOff: [] },
+    filter: { region, process: null, hidden, familiesOff: [], showsPd },
     replicas: region === null ? [] : [{ process: 'store-1', role: 'leader', term: 7 }],
     cursor: 800,
-    axis,
     width: 900,
     height: 300,
   });
 
 describe('layoutSpaceTime', () => {
   it('draws clients above stores, and the second cluster last', () => {
-    expect(layout([], 'time').lanes.map((lane) => lane.row.id)).toEqual([
+    expect(layout([]).lanes.map((lane) => lane.row.id)).toEqual([
       'client-1',
+      'pd-1',
       'store-1',
       'r-store-101',
     ]);
   });
 
-  it('keeps durations on the time axis and folds quiet on the other', () => {
+  it('draws equal durations equally wide', () => {
     const quiet = [message(1, 10, 20), message(2, 900, 910)];
     const width = (arrow: { from: { x: number }; to: { x: number } } | undefined) =>
       arrow === undefined ? 0 : arrow.to.x - arrow.from.x;
-    const time = layout(quiet, 'time').arrows;
+    const time = layout(quiet).arrows;
     expect(width(time[0])).toBeCloseTo(width(time[1]), 6);
-    const order = layout(quiet, 'order').arrows;
-    expect(width(order[0])).toBeGreaterThan(width(time[0]) * 5);
-    expect(order[1]?.from.x).toBeGreaterThan(order[0]?.to.x ?? Infinity);
+  });
+
+  it('gives PD one lane, until the messages between its members are asked for', () => {
+    const sent = [
+      { ...message(1, 10, 20), from: 'pd-1', to: 'pd-2' },
+      { ...message(2, 30, 40), to: 'pd-2' },
+    ];
+    const [folded, apart] = [layout(sent), layout(sent, [], null, true)];
+    expect(folded.arrows).toMatchObject([{ message: { seq: 2 }, to: { y: folded.lanes[1]?.y } }]);
+    expect([apart.arrows.length, apart.lanes.length]).toEqual([2, 5]);
   });
 
   it('draws no message to or from a hidden process', () => {
-    expect(layout([message(1, 10, 20)], 'time', ['store-1']).arrows).toEqual([]);
+    expect(layout([message(1, 10, 20)], ['store-1']).arrows).toEqual([]);
   });
 
   it('keeps the messages of the selected Region, the lines that they touch, and its leader as a bar', () => {
-    const drawn = layout([message(1, 10, 20), { ...message(2, 30, 40), region: 2 }], 'time', [], 2);
+    const drawn = layout([message(1, 10, 20), { ...message(2, 30, 40), region: 2 }], [], 2);
     expect(drawn.arrows.map((arrow) => arrow.message.seq)).toEqual([2]);
     expect(drawn.lanes.map((lane) => lane.row.id)).toEqual(['client-1', 'store-1']);
     expect(drawn.bars).toMatchObject([
@@ -101,7 +110,7 @@ describe('layoutSpaceTime', () => {
   });
 
   it('finds the message under the pointer and none far from all', () => {
-    const drawn = layout([message(1, 100, 200), message(2, 600, 700)], 'time');
+    const drawn = layout([message(1, 100, 200), message(2, 600, 700)]);
     const [first] = drawn.arrows;
     if (first === undefined) throw new Error('nothing drawn');
     const middle = { x: (first.from.x + first.to.x) / 2, y: (first.from.y + first.to.y) / 2 };

@@ -7,13 +7,12 @@ import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
 import type { MessageFilter } from './shown.ts';
-import { messagesIn } from './shown.ts';
-
-/** `time`: distances are durations. `order`: every moment at which something happens is one step, quiet is folded. */
-export type SpaceTimeAxis = 'time' | 'order';
+import { isOfPd, messagesIn } from './shown.ts';
 
 export interface Lane {
   readonly row: ProcessRow;
+  /** The processes on it: all of PD's members, unless their own messages are shown. */
+  readonly members: readonly ProcessId[];
   readonly y: number;
 }
 
@@ -51,6 +50,7 @@ export interface SpaceTimeLayout {
   readonly right: number;
   readonly top: number;
   readonly height: number;
+  readonly to: SimTime;
   x(at: SimTime): number;
 }
 
@@ -60,8 +60,6 @@ const TOP = 22;
 const LANE_MIN = 24;
 const LANE_MAX = 64;
 const RIGHT = 16;
-/** Closest two steps of the folded axis. */
-const STEP_MIN = 3;
 
 /** Turns of the story: drawn larger, and named where there is room. */
 export function isMajor(kind: string): boolean {
@@ -85,7 +83,6 @@ export interface SpaceTimeInput {
   /** The replicas of the filter's Region at `cursor`, each with its store's process. */
   readonly replicas: readonly (Pick<PeerRow, 'role' | 'term'> & { readonly process: ProcessId })[];
   readonly cursor: SimTime;
-  readonly axis: SpaceTimeAxis;
   readonly width: number;
   readonly height: number;
 }
@@ -106,20 +103,29 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
     ...replicas.map(({ process }) => process),
     ...messages.flatMap(({ from, to }) => [from, to]),
   ]);
-  const rows = laneOrder(input.processes).filter(
-    ({ id }) => !filter.hidden.includes(id) && (!isNarrowed || involved.has(id)),
+  const ordered = laneOrder(input.processes).filter(({ id }) => !filter.hidden.includes(id));
+  const membersOf = ({ id, kind, cluster }: ProcessRow) =>
+    !filter.showsPd && isOfPd(id)
+      ? ordered.filter((row) => row.kind === kind && row.cluster === cluster).map((row) => row.id)
+      : [id];
+  const rows = ordered.filter(
+    (row) => membersOf(row)[0] === row.id && (!isNarrowed || membersOf(row).some((id) => involved.has(id))),
   );
   // Where the lanes must be scrolled, the stores come first.
   const isStore = ({ kind, cluster }: ProcessRow) => Number(kind === 'store' && cluster === 'upstream');
   if (TOP + LANE_MIN * (rows.findLastIndex(isStore) + 1) > input.height)
     rows.sort((a, b) => isStore(b) - isStore(a));
   const pitch = clamp((input.height - TOP - 2) / Math.max(1, rows.length), LANE_MIN, LANE_MAX);
-  const lanes = rows.map((row, index): Lane => ({ row, y: TOP + pitch * (index + 0.5) }));
-  const yOf = new Map(lanes.map(({ row, y }) => [row.id, y]));
+  const lanes = rows.map((row, index): Lane => ({
+    row,
+    members: membersOf(row),
+    y: TOP + pitch * (index + 0.5),
+  }));
+  const yOf = new Map(lanes.flatMap(({ members, y }) => members.map((id) => [id, y])));
   const isAbout = ({ event }: SpaceTimeNote) =>
     filter.region === null || ('region' in event && event.region === filter.region);
   const notes = diagram.notes.filter((note) => yOf.has(note.process) && isAbout(note));
-  const scale = scaleOf(input.axis, diagram, messages, notes, LABEL_W, Math.max(LABEL_W + 40, width - RIGHT));
+  const scale = scaleOf(diagram, LABEL_W, Math.max(LABEL_W + 40, width - RIGHT));
   const bars = stretchesOf(input, messages, notes).flatMap(({ process, from, to, role }) => {
     const y = yOf.get(process);
     return y === undefined || to <= from
@@ -156,6 +162,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
     right: Math.max(LABEL_W + 40, width - RIGHT),
     top: TOP,
     height: Math.max(input.height, TOP + pitch * rows.length + 2),
+    to: diagram.to,
     x: scale.x,
   };
 }
@@ -196,60 +203,10 @@ interface Scale {
   readonly ticks: readonly { readonly at: SimTime; readonly x: number }[];
 }
 
-function scaleOf(
-  axis: SpaceTimeAxis,
-  { from, to }: SpaceTime,
-  messages: readonly SpaceTimeMessage[],
-  notes: readonly SpaceTimeNote[],
-  left: number,
-  right: number,
-): Scale {
-  if (axis === 'order') return foldedScale(momentsOf(from, to, messages, notes), left, right);
+function scaleOf({ from, to }: SpaceTime, left: number, right: number): Scale {
   const span = Math.max(1, to - from);
   const x = (at: SimTime) => left + ((at - from) / span) * (right - left);
   return { x, ticks: roundMoments(from, to, (right - left) / 90).map((at) => ({ at, x: x(at) })) };
-}
-
-/** When something shown happens, ascending, without doubles. */
-function momentsOf(
-  from: SimTime,
-  to: SimTime,
-  messages: readonly SpaceTimeMessage[],
-  notes: readonly SpaceTimeNote[],
-): SimTime[] {
-  const moments = new Set([from, to]);
-  for (const { sentAt, dueAt } of messages)
-    for (const at of [sentAt, dueAt]) if (at >= from && at <= to) moments.add(at);
-  for (const { at } of notes) moments.add(at);
-  return [...moments].sort((a, b) => a - b);
-}
-
-/** The newest moments that fit get one step each; a moment between two steps lies between them. */
-function foldedScale(all: readonly SimTime[], left: number, right: number): Scale {
-  const room = Math.max(2, Math.floor((right - left) / STEP_MIN));
-  const moments = all.slice(-room);
-  const step = (right - left) / Math.max(1, moments.length - 1);
-  const x = (at: SimTime): number => {
-    let low = 0;
-    let high = moments.length - 1;
-    while (low < high) {
-      const middle = Math.ceil((low + high) / 2);
-      if ((moments[middle] ?? 0) <= at) low = middle;
-      else high = middle - 1;
-    }
-    const here = moments[low] ?? at;
-    const next = moments[low + 1];
-    if (at < here) return left - 8;
-    const part = next === undefined ? Math.min(1, (at - here) / 1_000) : (at - here) / (next - here);
-    return left + step * (low + part);
-  };
-  const every = Math.max(1, Math.ceil(90 / step));
-  return {
-    x,
-    ticks: moments
-      .map((at, index) => ({ at, x: left + step * index }))
-      .filter((_, index) => index % every === 0),
-  };
 }
 
 /** Round moments inside the window, about `count` of them. */

@@ -1,28 +1,24 @@
 import { ChevronLeft, Eye, Minus, Plus } from 'lucide-react';
-import { memo, useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { US_PER_MS } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
 import { usePage, useUi } from '../state/context.ts';
-
+import { SPANS_US } from '../state/diagram.ts';
 import { tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { CardButton } from '../widgets/card-button.tsx';
 import { Narrowing } from '../widgets/narrowing.tsx';
-import { Switch } from '../widgets/switch.tsx';
+import { RangeChip } from '../widgets/range-chip.tsx';
 import { FamiliesCard } from './families.tsx';
 import { stepMessage } from './shown.ts';
 
-const SPANS_US: readonly number[] = [
-  2_000, 5_000, 10_000, 20_000, 60_000, 150_000, 400_000, 1_000_000, 2_500_000,
-];
-
-/** Which messages are shown, the way from one to the next, and the axis. */
-export const MessagesHeader = memo(function MessagesHeader() {
+/** Which messages are shown, the way from one to the next, and how much time. A `note` takes the place of the hint. */
+export function MessagesHeader({ note, children }: { note: string | null; children?: ReactNode }) {
   const { controller } = usePage();
-  const diagram = useUi(({ diagram: { spanUs, hidden, axis }, spaceTime }) => ({
-    spanUs,
+  const range = useUi((state) => state.range);
+  const diagram = useUi(({ diagram: { spanUs, hidden }, spaceTime }) => ({
+    spanUs: spanUs ?? SPANS_US.find((us) => us >= (spaceTime?.to ?? 0) - (spaceTime?.from ?? 0)) ?? 0,
     hidden,
-    axis,
     isCut: spaceTime?.cut === true,
   }));
   const [isChoosing, setChoosing] = useState(false);
@@ -43,8 +39,9 @@ export const MessagesHeader = memo(function MessagesHeader() {
     );
   };
   return (
-    <header className="tool-head">
-      <Narrowing all={words.all} />
+    <header className="tool-head flow-head">
+      {children}
+      <Narrowing all={children === undefined ? words.all : say.log.wholeCluster} />
       <span className="story-joined">
         <button
           type="button"
@@ -74,7 +71,7 @@ export const MessagesHeader = memo(function MessagesHeader() {
         </button>
       ))}
       <span className="min-w-0 flex-1 text-xs text-ink-2">
-        {diagram.isCut ? words.cut : <span className="max-[1379px]:hidden">{words.hint}</span>}
+        {diagram.isCut ? words.cut : (note ?? <span className="max-[1379px]:hidden">{words.hint}</span>)}
       </span>
       <CardButton
         open={isChoosing}
@@ -84,22 +81,17 @@ export const MessagesHeader = memo(function MessagesHeader() {
       >
         {words.kinds}
       </CardButton>
-      <Switch
-        label={words.axis}
-        chosen={diagram.axis}
-        onChoose={(axis) => controller.setDiagram({ axis })}
-        choices={[
-          { id: 'time', words: words.time, hint: words.axisTime },
-          { id: 'order', words: words.order, hint: words.axisOrder },
-        ]}
-      />
-      <span className="flex items-center rounded-[7px] border border-line text-xs">
-        {zoom(-1)}
-        <output aria-label={words.span(tickMs(diagram.spanUs / US_PER_MS))}>
-          {tickMs(diagram.spanUs / US_PER_MS)}
-        </output>
-        {zoom(1)}
-      </span>
+      {range === null ? (
+        <span className="flex items-center rounded-[7px] border border-line text-xs">
+          {zoom(-1)}
+          <output aria-label={words.span(tickMs(diagram.spanUs / US_PER_MS))}>
+            {tickMs(diagram.spanUs / US_PER_MS)}
+          </output>
+          {zoom(1)}
+        </span>
+      ) : (
+        <RangeChip range={range} />
+      )}
     </header>
   );
-});
+}

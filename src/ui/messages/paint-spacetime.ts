@@ -36,8 +36,8 @@ export interface SpaceTimeOptions {
 
 /** More lines than this are drawn fainter, so that the picture stays a picture. */
 const CROWD = 160;
-/** With more arrows than this, only the chosen ones are named. */
-const NAMED_MAX = 40;
+/** With more arrows than this, labels keep clear of all arrows. In a crowd, only the chosen ones are named. */
+const SPARSE_MAX = 12;
 
 export function paintSpaceTime(
   ctx: Brush,
@@ -53,7 +53,11 @@ export function paintSpaceTime(
   ctx.rect(layout.left - 10, 0, layout.right - layout.left + 24, layout.height);
   ctx.clip();
   const crowd = layout.arrows.length > CROWD ? Math.max(0.28, CROWD / layout.arrows.length) : 1;
-  const taken: Rect[] = [];
+  // No label may lie under a bar or a mark.
+  const taken = [
+    ...layout.bars.map(boxOf),
+    ...layout.notes.filter(({ major }) => major).map(({ at }) => rect(at.x - 3, at.y - 3, 6, 6)),
+  ];
   for (const bar of layout.bars.toSorted((a, b) => Number(a.role !== null) - Number(b.role !== null)))
     paintBar(ctx, bar, colours, taken);
   // The chosen ones last, so that nothing covers them.
@@ -63,11 +67,20 @@ export function paintSpaceTime(
       const weight = weights[index];
       if (weight !== undefined && weight.strong === strong) paintArrow(ctx, arrow, weight, colours);
     });
+  if (layout.arrows.length > SPARSE_MAX && options.causality === null)
+    taken.push(...layout.arrows.flatMap(tracksOf));
   ctx.font = cssFont(FONTS.message);
   layout.arrows.forEach((arrow, index) => {
     const { alpha = 0, accent = false } = weights[index] ?? {};
-    if (alpha > 0.5 && (layout.arrows.length <= NAMED_MAX || accent))
-      nameArrow(ctx, layout, arrow, accent ? colours.accent : colourOf(arrow.message, colours), taken);
+    if (alpha > 0.5 && (layout.arrows.length <= CROWD || accent))
+      nameArrow(
+        ctx,
+        layout,
+        arrow,
+        accent ? colours.accent : colourOf(arrow.message, colours),
+        taken,
+        colours.panel,
+      );
   });
   paintNotes(ctx, layout, options, colours, taken);
   paintCursor(ctx, layout, options.cursor, colours);
@@ -87,23 +100,45 @@ function writeWhereFree(
   font: Font,
   places: (w: number) => readonly Point[],
   taken: Rect[],
+  ground: string | null = null,
 ): void {
   const w = textWidth(words, font);
   const box = places(w)
-    .map(({ x, y }) => rect(x, y - 6, w + 4, 12))
+    .map(({ x, y }) => rect(x, y - 7, w + 4, 14))
     .find((each) => !taken.some((other) => overlaps(other, each)));
   if (box === undefined) return;
   taken.push(box);
   ctx.textAlign = 'left';
   ctx.textBaseline = 'middle';
-  ctx.fillText(words, box.x, box.y + 6.5);
+  // Lines pass behind the words.
+  if (ground !== null) {
+    ctx.strokeStyle = ground;
+    ctx.lineWidth = 3;
+    ctx.strokeText(words, box.x, box.y + 7.5);
+  }
+  ctx.fillText(words, box.x, box.y + 7.5);
 }
 
-function paintBar(ctx: Brush, { role, left, right, y }: Bar, colours: Palette, taken: Rect[]): void {
-  const w = Math.max(2, right - left);
+/** Small boxes along an arrow. */
+function tracksOf({ from, to }: Arrow): Rect[] {
+  const count = Math.ceil(Math.abs(to.y - from.y) / 10);
+  return Array.from({ length: count }, (_, i) => (i + 0.5) / count).map((share) =>
+    rect(from.x + (to.x - from.x) * share - 1, from.y + (to.y - from.y) * share - 1, 2, 2),
+  );
+}
+
+function boxOf({ role, left, right, y }: Bar): Rect {
+  const h = role === null ? 6 : BAR_H;
+  return rect(left, y - h / 2, Math.max(2, right - left), h);
+}
+
+function paintBar(ctx: Brush, bar: Bar, colours: Palette, taken: Rect[]): void {
+  const { role, left, y } = bar;
+  const box = boxOf(bar);
+  const { w } = box;
   if (role === null) {
     ctx.fillStyle = colours.ink2;
-    roundRect(ctx, rect(left, y - 3, w, 6), 3);
+    roundRect(ctx, box, 3);
     ctx.fill();
     ctx.font = cssFont(FONTS.note);
     writeWhereFree(
@@ -115,7 +150,6 @@ function paintBar(ctx: Brush, { role, left, right, y }: Bar, colours: Palette, t
     );
     return;
   }
-  const box = rect(left, y - BAR_H / 2, w, BAR_H);
   const leads = role.name === 'leader';
   ctx.fillStyle = leads ? colours.ink : colours.panel;
   roundRect(ctx, box, 5);
@@ -129,8 +163,7 @@ function paintBar(ctx: Brush, { role, left, right, y }: Bar, colours: Palette, t
     (each) => textWidth(each, FONTS.role) + 8 < w,
   );
   if (words !== undefined)
-    writeWhereFree(ctx, words, FONTS.role, (width) => [{ x: left + (w - width) / 2, y }], taken);
-  taken.push(box);
+    writeWhereFree(ctx, words, FONTS.role, (width) => [{ x: left + (w - width) / 2, y }], []);
 }
 
 function nameArrow(
@@ -139,14 +172,16 @@ function nameArrow(
   { message, from, to }: Arrow,
   colour: string,
   taken: Rect[],
+  ground: string,
 ): void {
   if (message.dropped) return;
   ctx.fillStyle = colour;
   const places = (w: number) =>
-    [0.5, 0.3, 0.7]
-      .map((share) => ({ x: from.x + (to.x - from.x) * share + 12, y: from.y + (to.y - from.y) * share }))
+    [0.5, 0.25, 0.75]
+      .map((share) => ({ x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share }))
+      .flatMap(({ x, y }) => [x + 12, x - 12 - w].map((left) => ({ x: left, y })))
       .filter(({ x }) => x > layout.left && x + w < layout.right + 10);
-  writeWhereFree(ctx, messageName(message), FONTS.message, places, taken);
+  writeWhereFree(ctx, messageName(message), FONTS.message, places, taken, ground);
 }
 
 interface Weight {
@@ -305,7 +340,7 @@ function paintNotes(
     const places = (w: number) =>
       [x + 7, x - 7 - w]
         .filter((left) => left > layout.left && left + w < layout.right + 10)
-        .map((left) => ({ x: left, y: y - 9 }));
+        .map((left) => ({ x: left, y: y - 11 }));
     writeWhereFree(ctx, withStageNames(tellEvent(mark.note.event)), FONTS.note, places, taken);
   }
 }

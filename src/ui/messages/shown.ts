@@ -6,6 +6,7 @@ import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
 import { narrowedTo } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
+import { labelOf } from './labels.ts';
 
 /** Which messages the diagram has. */
 export interface MessageFilter {
@@ -13,27 +14,38 @@ export interface MessageFilter {
   readonly process: ProcessId | null;
   readonly hidden: readonly ProcessId[];
   readonly familiesOff: readonly FlightFamily[];
+  /** Also those between PD's members, which are mostly their own Raft. */
+  readonly showsPd: boolean;
+}
+
+/** A member of PD, or of an etcd that runs apart from it. */
+export function isOfPd(process: ProcessId): boolean {
+  return /^(r-)?(pd|etcd)-/.test(process);
 }
 
 export function filterOf(
   state: Pick<UiState, 'focus' | 'isFocused' | 'shown' | 'diagram' | 'familiesOff'>,
 ): MessageFilter {
   const ref = narrowedTo(state);
+  const process = processOf(ref, state.shown);
   return {
     region: regionOf(ref),
-    process: processOf(ref, state.shown),
+    process,
     hidden: state.diagram.hidden,
     familiesOff: state.familiesOff,
+    // Whoever selects one of PD's members asks for its messages.
+    showsPd: state.diagram.showsPd || isOfPd(process ?? ''),
   };
 }
 
 export function messagesIn(
   piece: SpaceTime,
-  { region, process, hidden, familiesOff }: MessageFilter,
+  { region, process, hidden, familiesOff, showsPd }: MessageFilter,
 ): SpaceTimeMessage[] {
   return [...piece.items.flatMap(({ message }) => message ?? []), ...piece.pending].filter(
     ({ from, to, family, region: about }) =>
       !familiesOff.includes(family) &&
+      (showsPd || !isOfPd(from) || !isOfPd(to)) &&
       !hidden.includes(from) &&
       !hidden.includes(to) &&
       (region === null || about === region) &&
@@ -66,8 +78,6 @@ export async function stepMessage(controller: Controller, by: 1 | -1): Promise<v
   if (!isFound) controller.toast('info', say.spacetime.noMore);
 }
 
-/** A message by its name on the stage. The reply to a vote request is its answer. */
-export function messageName({ label, shape }: Pick<SpaceTimeMessage, 'label' | 'shape'>): string {
-  if (!label.endsWith('vote reply')) return say.story.messageName(label);
-  return shape === 'rejected' ? say.spacetime.no : say.spacetime.yes;
+export function messageName({ content, label }: SpaceTimeMessage): string {
+  return labelOf(content ?? { what: label, of: [] });
 }

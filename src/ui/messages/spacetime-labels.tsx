@@ -41,11 +41,13 @@ export function HoverCard({ hover, canvas }: { hover: Hover; canvas: { w: number
 /** A process's name at the start of its line: it selects the process, and can hide it. */
 export const LaneName = memo(function LaneName({
   id,
+  members,
   y,
   isUp,
   isSelected,
 }: {
   id: string;
+  members: readonly string[];
   y: number;
   isUp: boolean;
   isSelected: boolean;
@@ -61,16 +63,16 @@ export const LaneName = memo(function LaneName({
         type="button"
         data-ref={refTo.process(id)}
         className={`h-full truncate rounded-md px-[6px] text-xs font-semibold hover:bg-shade ${isUp ? '' : 'text-accent'} ${isSelected ? 'underline' : ''}`}
-        title={id}
+        title={members.join(', ')}
         onClick={() => controller.select(refTo.process(id))}
       >
-        {withIds(serverName(id))}
+        {members.length > 1 ? id.replace(/-\d+$/, '').replace(/^pd/, 'PD') : withIds(serverName(id))}
       </button>
       <button
         type="button"
         className="absolute right-[-18px] flex size-[24px] items-center justify-center rounded-md bg-panel text-ink-3 opacity-0 group-hover:opacity-100 focus-visible:opacity-100 hover:bg-shade"
         aria-label={say.spacetime.hide(id)}
-        onClick={() => controller.setDiagram({ hidden: [...store.getState().diagram.hidden, id] })}
+        onClick={() => controller.setDiagram({ hidden: [...store.getState().diagram.hidden, ...members] })}
       >
         <EyeOff size={11} />
       </button>

@@ -2,7 +2,7 @@ import type { RefObject } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
 import { withStageNames } from '../../model/log.ts';
 import type { SpaceTime } from '../../model/spacetime.ts';
-import { formatDuration, formatMoment } from '../../model/time.ts';
+import { formatMoment } from '../../model/time.ts';
 import { serverName } from '../base/server-name.ts';
 import { bytes } from '../strings/format.ts';
 import { refTo } from '../base/refs.ts';
@@ -11,8 +11,10 @@ import type { Point } from '../base/geometry.ts';
 import { arrowAt, noteAt } from './layout-spacetime.ts';
 import type { SpaceTimeLayout } from './layout-spacetime.ts';
 import { usePage } from '../state/context.ts';
-import { say, tellEvent } from '../strings/index.ts';
+import { tellEvent } from '../strings/index.ts';
 import { useListeners } from '../widgets/listeners.ts';
+import { firstTrue } from '../base/first-true.ts';
+import { cardLines } from './labels.ts';
 import { messageName } from './shown.ts';
 import type { Hover } from './spacetime-labels.tsx';
 
@@ -61,8 +63,8 @@ export function useDiagramInput(
       else visit(arrow.message.seq);
     },
     keydown: (event) => {
-      if (piece === null || !isDiagram(event.target)) return;
-      const next = step(event.key, piece, chosen, causality, store.getState().cursor);
+      if (layout === null || !isDiagram(event.target)) return;
+      const next = step(event.key, layout, chosen, causality, store.getState().cursor);
       if (next === undefined) return;
       event.preventDefault();
       event.stopPropagation();
@@ -95,19 +97,10 @@ function under(layout: SpaceTimeLayout, point: Point): Hover | null {
   const arrow = arrowAt(layout, point);
   if (arrow === null) return null;
   const { message } = arrow;
-  const fate = message.dropped
-    ? say.spacetime.dropped
-    : say.spacetime.took(formatDuration(message.dueAt - message.sentAt));
-  return {
-    point,
-    title: messageName(message),
-    seq: message.seq,
-    lines: [
-      withStageNames(`${message.from} → ${message.to}`),
-      `${formatMoment(message.sentAt)} · ${message.waits === true ? say.spacetime.waits : fate}`,
-      bytes(message.bytes),
-    ],
-  };
+  const { content, sentAt: at, dropped, waits = false } = message;
+  const fate = firstTrue({ waits, lost: dropped }, 'arrives');
+  const lines = content === undefined ? [] : cardLines({ ...message, content, at, fate });
+  return { point, title: messageName(message), seq: message.seq, lines: [...lines, bytes(message.bytes)] };
 }
 
 /** When to look at a message: the moment at which it has just left. */
@@ -120,12 +113,12 @@ function momentOf(piece: SpaceTime, seq: number): number | undefined {
 /** The message that a key leads to; null when there is none that way, undefined for other keys. */
 function step(
   key: string,
-  piece: SpaceTime,
+  { arrows }: SpaceTimeLayout,
   chosen: number | null,
   causality: Causality | null,
   cursor: number,
 ): number | null | undefined {
-  const order = piece.items.flatMap(({ message }) => (message === null ? [] : [message]));
+  const order = arrows.map(({ message }) => message);
   const place = order.findIndex((message) => message.seq === chosen);
   const isMessage = (seq: number) => order.some((message) => message.seq === seq);
   switch (key) {

@@ -6,14 +6,13 @@ import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { isAddedTo } from '../../scenario/document/commands.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
 import { asLine } from '../base/server-name.ts';
-import { rangeName } from '../narration/range-table.ts';
-import { selectRange } from '../state/range.ts';
 import type { UiState } from '../state/store.ts';
 import { count } from '../strings/format.ts';
 import { refTo, stillThere } from '../base/refs.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say, tell, tellEvent } from '../strings/index.ts';
 import { Narrowing } from '../widgets/narrowing.tsx';
+import { RangeChip } from '../widgets/range-chip.tsx';
 import { Switch } from '../widgets/switch.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 
@@ -123,18 +122,7 @@ function Filters() {
         ]}
       />
       <Narrowing all={words.wholeCluster} />
-      {range !== null && (
-        <span className="chips">
-          <button
-            type="button"
-            aria-pressed
-            title={say.range.clear}
-            onClick={() => selectRange(controller, null)}
-          >
-            {rangeName(range)} ×
-          </button>
-        </span>
-      )}
+      {range !== null && <RangeChip range={range} />}
       <select
         aria-label={words.families}
         value={filter.family}

@@ -7,8 +7,8 @@ import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { FILM_FRAMES_MAX, filmOf, framesOf } from './film.ts';
 import { Part } from './part.tsx';
-import { paneElement } from './picture.ts';
-import { sourceOf } from './source.ts';
+import { paneElement } from '../image/picture.ts';
+import { sourceOf } from '../image/source.ts';
 
 /** A film seeks through the open run. That would close a lesson, and moves neither a curve nor two runs side by side. */
 export function canFilm({ screen, lesson, tradeOff }: UiState): boolean {

@@ -4,8 +4,8 @@ import { brokenRuleOf } from '../state/screen.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { Part } from './part.tsx';
-import { paneElement, exportImage, type PictureFormat } from './picture.ts';
-import { sourceOf } from './source.ts';
+import { paneElement, exportImage, type PictureFormat } from '../image/picture.ts';
+import { sourceOf } from '../image/source.ts';
 
 /** What a picture can be taken of: whatever fills the screen, and the open dock. */
 type PaneName = 'story' | 'breaking' | 'details';

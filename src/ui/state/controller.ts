@@ -351,6 +351,8 @@ export class Controller {
     const { commands, untilUs } = changed.value;
     const { commands: former, newest, versions, toasts } = this.store.getState();
     this.keepInspection();
+    // After an action, Messages opens on its flow.
+    if (this.store.getState().tool !== 'messages') this.store.setState({ showsAllMessages: false });
     // An earlier refusal may no longer be true.
     this.store.setState({ untilUs, toasts: toasts.filter(({ tone }) => tone !== 'problem') });
     this.run.publisher.take(changed.value, null);

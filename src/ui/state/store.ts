@@ -29,8 +29,9 @@ export interface LogFilter {
 
 /** How the space-time diagram is looked at. */
 export interface DiagramState {
-  readonly spanUs: SimTime;
-  readonly axis: 'time' | 'order';
+  /** Null: as much as it takes to show the newest Raft exchange. */
+  readonly spanUs: SimTime | null;
+  readonly showsPd: boolean;
   readonly hidden: readonly ProcessId[];
 }
 
@@ -48,6 +49,8 @@ export interface UiState extends RunState {
   readonly hasStoryEnded: boolean;
   readonly familiesOff: readonly FlightFamily[];
   readonly diagram: DiagramState;
+  /** Messages shows all messages, not a flow. */
+  readonly isDiagramShown: boolean;
   readonly heatBy: HeatBy;
   readonly logFilter: LogFilter;
   /** The open tool; null while the dock is closed. */
@@ -120,7 +123,8 @@ export const INITIAL: UiState = {
   holdAt: null,
   lesson: null,
   heatBy: 'writes',
-  diagram: { spanUs: 10_000, axis: 'time', hidden: [] },
+  isDiagramShown: false,
+  diagram: { spanUs: null, showsPd: false, hidden: [] },
   logFilter: { family: '', text: '', showsAll: false },
   dialog: null,
   compared: '',

@@ -282,6 +282,10 @@ class FakeEngine implements EngineCalls {
     return Promise.reject(new Error('not asked for'));
   }
 
+  flow() {
+    return Promise.resolve(null);
+  }
+
   spaceTime(from: number, to: number) {
     return Promise.resolve({ from, to, items: [], pending: [], notes: [], cut: false });
   }

@@ -1,3 +1,4 @@
+import { samePlain } from '../../base/same.ts';
 import { grown, overlaps, rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import { heightOf, widthOf } from '../base/pen.ts';
@@ -7,6 +8,7 @@ import { yOf } from '../chart/plot.ts';
 import type { Shape, Text } from '../chart/shapes.ts';
 import { xOf } from '../chart/time-scale.ts';
 import { titleRiseOf, type StageLayout } from '../stage/layout.ts';
+import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
 /** Keeps the titles, keys and figures of the stage's chart apart. */
@@ -14,6 +16,8 @@ import { say } from '../strings/index.ts';
 const TITLE_H = 24;
 const CHEVRON_PX = 16;
 const GAP_PX = 6;
+/** With its margin. The button that clears a range is square. */
+const RANGE_BUTTON = { w: 70, h: 30 };
 
 /** The chart's title is a button: above the first plot, or on a phone inside it. */
 export function titleOf(layout: StageLayout) {
@@ -60,6 +64,15 @@ export function fitLabels(pen: Pen, plot: Plot, axis: TimeAxis, notes: readonly 
     return fitting ?? [];
   };
   return { ...plot, layers: plot.layers.flatMap(fit) };
+}
+
+/** The corner of the first plot that the buttons of a range cover: one for a selection or a zoom, and two where they differ. */
+export function rangeButtonBoxes({ layout, state: { range, zoom } }: PaintContext): Rect[] {
+  if ((range ?? zoom) === null || layout.rangeButtons !== undefined) return [];
+  const { x, y, w } = layout.panels[0] ?? layout.latency;
+  const buttons = range !== null && zoom !== null && !samePlain(range, zoom) ? 2 : 1;
+  const coveredPx = RANGE_BUTTON.h + buttons * RANGE_BUTTON.w;
+  return [rect(x + w - coveredPx, y, coveredPx, RANGE_BUTTON.h)];
 }
 
 export function labelBoxes(pen: Pen, plot: Plot, axis: TimeAxis): Rect[] {

@@ -26,7 +26,7 @@ import { endOf } from '../chart/latency.ts';
 import { costNotes } from './cost-notes.ts';
 import type { LagSpot } from './cost-notes.ts';
 import { curvesOf, lagPlot, worstLagIn } from './lag-plot.ts';
-import { fitLabels, labelBoxes, spaceNotes } from './chart-notes.ts';
+import { fitLabels, labelBoxes, rangeButtonBoxes, spaceNotes } from './chart-notes.ts';
 import { designPlot } from './design-plot.ts';
 import { latencyPlot } from './latency-plot.ts';
 import { AXIS_SWITCH_PX, hasSwitchOnTimeline } from './parts.ts';
@@ -243,6 +243,7 @@ function paintChart(
   const placed = plots.map((plot) => fitLabels(context, plot, axis, boxes));
   const costs = costNotes(context, axis, placed, [
     ...boxes,
+    ...rangeButtonBoxes(context),
     ...placed.flatMap((plot) => labelBoxes(context, plot, axis)),
   ]);
   const avoids = [...boxes, ...costs.boxes];

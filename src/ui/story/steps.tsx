@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import { memo, useRef } from 'react';
 import { firstTrue } from '../base/first-true.ts';
-import { brief, count } from '../strings/format.ts';
+import { timeOf } from '../narration/step-time.ts';
 import { usePage } from '../state/context.ts';
 import type { UiState } from '../state/store.ts';
 import type { Step } from '../narration/evidence.ts';
@@ -12,8 +12,6 @@ import { jumpToCaption } from '../state/next-caption.ts';
 import { say } from '../strings/index.ts';
 
 const CAPTIONS_MAX = 9;
-/** Steps that are closer than this would get the same time in seconds. */
-const CLOSE_US = 60_000;
 
 /** Under the sentence: the protocol's steps with their times, or a dot for each caption so far. Each is a button that seeks. */
 export function Steps({ state, narrative }: { state: UiState; narrative: Narrative }) {
@@ -106,12 +104,3 @@ export const BackAndNext = memo(function BackAndNext() {
     </span>
   );
 });
-
-function timeOf(step: Step, steps: readonly Step[], from: number): string {
-  const us = (step.at ?? from) - from;
-  if (us === 0 || steps[steps.indexOf(step) - 1]?.at === step.at) return '';
-  const isClose = steps.some(
-    (other) => other.at !== step.at && Math.abs((other.at ?? Infinity) - from - us) < CLOSE_US,
-  );
-  return `+${isClose && us >= 100_000 ? `${count(us / 1_000)} ms` : brief(us)}`;
-}

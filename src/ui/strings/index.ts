@@ -12,6 +12,7 @@ import type { Strings } from './en/index.ts';
 import type { BugWords } from './en/bugs.ts';
 import type { ForkWords } from './en/fork/index.ts';
 import type { MenuWords } from './en/menu.ts';
+import type { MessageWords } from './en/messages.ts';
 import type { WaterfallWords } from './en/waterfall.ts';
 import type { FormWords } from './form-words.ts';
 
@@ -41,6 +42,7 @@ export interface Catalogues {
   readonly keywords: Readonly<Record<string, readonly string[]>>;
   readonly fork: ForkWords;
   readonly waterfall: WaterfallWords;
+  readonly messages: MessageWords;
   readonly form: FormWords;
   readonly bugs: BugWords;
   readonly menu: MenuWords;
@@ -82,7 +84,7 @@ export function tellStory(id: string | undefined, text: string): string {
 }
 
 /** The words of a part that a first visit does not load. So the caller brings the English ones. */
-export function lateWords<Part extends 'bugs' | 'fork' | 'form' | 'menu' | 'waterfall'>(
+export function lateWords<Part extends 'bugs' | 'fork' | 'form' | 'menu' | 'messages' | 'waterfall'>(
   part: Part,
   inEnglish: Catalogues[Part],
 ): Catalogues[Part] {

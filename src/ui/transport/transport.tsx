@@ -1,4 +1,4 @@
-import { Pause, Play, RotateCcw } from 'lucide-react';
+import { ArrowDownUp, Pause, Play, RotateCcw } from 'lucide-react';
 import { memo, Suspense } from 'react';
 import type { ReactNode } from 'react';
 import { formatMoment } from '../../model/time.ts';
@@ -10,7 +10,7 @@ import { RATE_MAX } from '../state/rates.ts';
 import type { UiState } from '../state/store.ts';
 import type { Narrative } from '../narration/narrate.ts';
 import { rateAt } from '../narration/pace.ts';
-import { showTool } from '../state/tools.ts';
+import { hasDock, showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { late } from '../widgets/late.ts';
 import { RunTimers } from '../widgets/run-timers.tsx';
@@ -103,6 +103,21 @@ export function Offers({ state, narrative }: { state: UiState; narrative: Narrat
         episode?.isMine !== true && (
           <button type="button" className="btn" onClick={() => showTool(controller, 'recovery')}>
             {words.compareWays}
+          </button>
+        )}
+      {episode?.isMine === true &&
+        narrative.steps.length > 0 &&
+        hasDock(state) &&
+        state.tool !== 'messages' && (
+          <button
+            type="button"
+            className="btn"
+            data-flow-offer=""
+            aria-label={say.dock.tools.messages}
+            onClick={() => showView(controller, 'messages')}
+          >
+            <ArrowDownUp size={14} aria-hidden="true" />
+            <span>{say.dock.tools.messages}</span>
           </button>
         )}
       {episode?.isMine === true && (

@@ -11,6 +11,7 @@ import { forkZh } from './fork/index.ts';
 import { waterfallZh } from './waterfall.ts';
 import { formZh } from './form.ts';
 import { menuZh } from './menu.ts';
+import { messagesZh } from './messages.ts';
 
 export { chineseLines } from './log/index.ts';
 export { engineZh } from './words/index.ts';
@@ -23,6 +24,7 @@ export const cataloguesZh: Catalogues = {
   form: formZh,
   bugs: bugsZh,
   menu: menuZh,
+  messages: messagesZh,
   keywords: KEYWORDS_ZH,
   story(id, text) {
     const scenario = libraryDoc(id);

@@ -1,9 +1,9 @@
 import { textWidth } from '../../../base/text-width.ts';
+import { NAMES_PX } from '../../../lanes/drawing.ts';
 import type { ToldHistory, ToldMark } from './tell-history.ts';
 import { timeColumns } from './time-columns.ts';
 
-/** The room for the lanes' names, and for what began before the first step. */
-export const NAMES_PX = 104;
+/** The room for what began before the first step. */
 export const LEAD_IN_PX = 64;
 /** From a column's edge to its step. */
 const STEP_PX = 20;

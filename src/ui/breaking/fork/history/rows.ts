@@ -1,6 +1,7 @@
 import type { ProcessId } from '../../../../model/ids.ts';
 import { clamp, rect } from '../../../base/geometry.ts';
 import type { Point, Rect } from '../../../base/geometry.ts';
+import type { Label } from '../../../lanes/drawing.ts';
 import { DOT_PX, extentsOf, pack } from './extents.ts';
 import type { Extent } from './extents.ts';
 import { orderedLanes } from './lane-order.ts';
@@ -11,11 +12,6 @@ const ROW_PX = { least: 21, most: 36 };
 const LANE_GAP_PX = 4;
 const LANE_PADDING_PX = 5;
 const WORDS_PX = 10;
-
-export interface Label {
-  readonly words: string;
-  readonly box: Rect;
-}
 
 /** The lanes of a history, with its bars and marks. */
 export interface Rows {

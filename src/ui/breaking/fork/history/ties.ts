@@ -3,8 +3,9 @@ import type { ProcessId } from '../../../../model/ids.ts';
 import type { SimTime } from '../../../../model/time.ts';
 import { centre, clamp, grown, overlaps, rect } from '../../../base/geometry.ts';
 import type { Point, Rect } from '../../../base/geometry.ts';
-import { DOT_PX, NAMES_PX, OPEN_PX, PADDING_PX, widthOf } from './extents.ts';
-import type { Label, Rows } from './rows.ts';
+import { DOT_PX, OPEN_PX, PADDING_PX, widthOf } from './extents.ts';
+import { type Label, NAMES_PX } from '../../../lanes/drawing.ts';
+import type { Rows } from './rows.ts';
 import type { ToldHistory } from './tell-history.ts';
 
 /** Something within this of a message's end has sent or received it. */

@@ -8,7 +8,7 @@ export type PictureFormat = 'png' | 'svg';
 /** A picture ends above a story's verbs, or a lesson's buttons. */
 const FOOT = '.story-foot, .lesson-foot';
 /** The controls that a picture leaves out. Other buttons stay, since many show a state, such as a stalled disk or a rule that is off. */
-const CONTROLS = `${FOOT}, .story-head button:not([data-caption] *), .story-offers, .story-turn, .story-axis, .story-under .btn, .stage-log-button`;
+const CONTROLS = `${FOOT}, .story-head button:not([data-caption] *), .story-offers, .story-turn, .story-axis, .story-under .btn, .stage-log-button, [data-not-pictured]`;
 
 /** A picture of one pane as it stands, with its fonts: at twice its size as PNG, as shapes and text as SVG. */
 export async function exportImage(pane: HTMLElement, format: PictureFormat, source: Source): Promise<Blob> {

@@ -1,0 +1,70 @@
+import { readFileSync } from 'node:fs';
+import type { Page } from '@playwright/test';
+import { axeOn } from './axe.ts';
+import { demoOn } from './demo.ts';
+import { act, expect, linkOf, momentOf, open, openAt, seek, test } from './helpers.ts';
+
+const flow = (page: Page) => page.locator('[data-view=flow]');
+const arrow = (page: Page, name: string | RegExp) => flow(page).getByRole('button', { name });
+
+test('one button opens the flow of a click on a laptop, and an arrow leads to its moment', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await openAt(page, 'a-store-dies', '2s');
+  await page.getByRole('button', { name: /^Move leader/ }).click();
+  await page.locator('[data-flow-offer]').click();
+  await seek(page, '2.5s');
+  await expect(arrow(page, /rows, initialized/).first()).toBeAttached();
+  await expect(flow(page).getByText('Capture B', { exact: true })).toBeInViewport({ ratio: 1 });
+
+  await arrow(page, /^Store \d → Store \d: campaign now$/).click();
+  await expect(flow(page).getByText(/^MsgTimeoutNow · Region \d · term \d+$/)).toBeVisible();
+  await expect.poll(async () => (await momentOf(page)).at).toBeLessThan(2_005_000);
+  await expect(arrow(page, /rows, initialized/).first()).toBeAttached();
+  expect((await axeOn(page).include('.dock').analyze()).violations).toEqual([]);
+
+  await flow(page).getByRole('button', { name: 'All messages' }).click();
+  await expect(page.getByRole('button', { name: 'PD', exact: true })).toBeAttached();
+  expect(await linkOf(page)).toContain('messages=all');
+});
+
+test('the flow grows with the playhead, and leaves as Mermaid and as SVG with a key as text', async ({
+  page,
+}) => {
+  await openAt(page, 'a-store-dies', '2s', 'messages');
+  await act(page, 'put key=<b>;x value=1');
+  await seek(page, '2.01s');
+  await expect(arrow(page, /client-1: ok$/)).toBeVisible();
+  await expect(arrow(page, /save checkpoint/)).toHaveCount(0);
+  await expect(flow(page).locator('.lanes-mark[data-look=expected]').first()).toBeAttached();
+  await seek(page, '3.6s');
+  await expect(arrow(page, /save checkpoint/)).toBeAttached();
+
+  await flow(page).getByRole('button', { name: 'Copy as Mermaid' }).click();
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toMatch(/^sequenceDiagram\n[^]*#60;b#62;#59;x/);
+  const saving = page.waitForEvent('download');
+  await flow(page).getByRole('button', { name: 'Save as SVG' }).click();
+  const svg = readFileSync(await (await saving).path(), 'utf8');
+  expect(svg).toMatch(/<text[^>]*>save checkpoint</);
+  expect(svg).toContain('&lt;b&gt;;x');
+  expect(svg).not.toContain('<image');
+});
+
+test('a link opens the flow of a story’s own command, which scrolls on a phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, '#/a-store-dies?t=6s&tool=messages');
+  const last = arrow(page, /client-1: ok/).last();
+  await expect(last).not.toBeInViewport();
+  await last.scrollIntoViewIfNeeded();
+  await expect(flow(page).getByText('Store 3', { exact: true })).toBeInViewport({ ratio: 1 });
+});
+
+test('the driver opens the flow of a command that a written caption tells', async ({ page }) => {
+  const demo = await demoOn(page, '#/first-light?t=8.3s');
+  expect(await demo.flow()).toContainEqual(expect.stringMatching(/^Store \d → Store \d: campaign now$/));
+  await demo.seek('0s');
+  expect(await demo.flow()).toBeNull();
+});

@@ -1,0 +1,213 @@
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import { partsOf } from './parts.ts';
+import type { Part } from './parts.ts';
+import type { Handled } from './recorder.ts';
+import type { Subject } from './subject.ts';
+
+/**
+ * The rule that chooses a command's messages. It knows no verb. Causes alone would mislead, because the cause of a store's poll is
+ * whichever message armed it. The subject alone would bring every heartbeat about it. So the rule mixes both.
+ */
+export function choose(
+  items: readonly Handled[],
+  subject: Subject,
+  anchors: readonly TraceRecord[],
+  from: SimTime,
+  to: SimTime,
+): Part[] {
+  const choice = new Choice(items, subject, from);
+  for (const { item } of anchors) {
+    choice.addCauses(item, true);
+    choice.addEffects(item);
+  }
+  choice.addFirstOfEachLabel(to);
+  choice.addReplies(to);
+  choice.addCopies();
+  choice.addVotes();
+  return withoutStrays(choice.parts);
+}
+
+const isAlien = ({ names }: Part) => names === 'other-key' || names === 'other-region';
+const isReplyTo = (reply: Part, request: Part) =>
+  reply.call !== undefined &&
+  reply.call === request.call &&
+  reply.from === request.to &&
+  reply.to === request.from;
+const isAppend = ({ raft, isSilent }: Part) => !isSilent && (raft?.message.entries.length ?? 0) > 0;
+const isAck = ({ label }: Part) => label === 'MsgAppResp' || label === 'MsgBroadcastResp';
+/** The newest entry that an append carries, or that an ack confirms. */
+const entryOf = ({ raft }: Part) =>
+  `${raft?.group} ${raft?.message.entries.at(-1)?.index ?? raft?.message.index}`;
+
+/** A store's poll reads Raft messages, and a capture's tick reads anything. Other timers wait for no message. */
+function reads(timer: string, { kind }: Part): boolean {
+  return timer === 'poll' ? kind.startsWith('raft.') : timer.startsWith('ticdc.');
+}
+
+class Choice {
+  private readonly items = new Map<number, Handled>();
+  private readonly effects = new Map<number, Handled[]>();
+  private readonly partsBySeq = new Map<number, readonly Part[]>();
+  private readonly all: readonly Part[];
+  /** Those that name the subject, without the workload's and the clock's. */
+  private readonly news: readonly Part[];
+  private readonly chosen = new Set<Part>();
+  private readonly visited = new Set<number>();
+
+  constructor(
+    items: readonly Handled[],
+    subject: Subject,
+    private readonly from: SimTime,
+  ) {
+    for (const item of items) {
+      this.items.set(item.seq, item);
+      this.partsBySeq.set(item.seq, partsOf(item, subject));
+      const siblings = this.effects.get(item.cause);
+      if (siblings === undefined) this.effects.set(item.cause, [item]);
+      else siblings.push(item);
+    }
+    this.all = items.flatMap((item) => this.partsIn(item));
+    this.news = this.all.filter((part) => part.names === 'subject' && !part.isRoutine && !part.isLoad);
+  }
+
+  /** In the order in which they were sent. */
+  get parts(): Part[] {
+    return this.all
+      .filter((part) => this.chosen.has(part) && part.at >= this.from && !part.isSilent)
+      .sort((a, b) => a.at - b.at || a.item.seq - b.item.seq);
+  }
+
+  /** Goes back from an item along its causes. `isOwn`: the item itself is known to belong to the flow. */
+  addCauses(seq: number, isOwn = false): void {
+    // A loop, since a chain can be longer than the stack is deep.
+    let item = this.items.get(seq);
+    for (let isFirst = isOwn; item !== undefined && !this.visited.has(item.seq); isFirst = false) {
+      this.visited.add(item.seq);
+      item = this.visit(item, isFirst) ? this.items.get(item.cause) : undefined;
+    }
+  }
+
+  /** What the process of a step sends at once. Of a tick, which sends much, it takes only what names the subject. */
+  addEffects(seq: number): void {
+    const isTick = (this.items.get(seq)?.timer ?? 'poll') !== 'poll';
+    for (const effect of this.effects.get(seq) ?? []) {
+      if (effect.sent === null && effect.timer === null) this.addEffects(effect.seq);
+      for (const part of this.partsIn(effect)) {
+        if (part.names !== 'subject' && (isAlien(part) || isTick || part.isRoutine)) continue;
+        this.take(part);
+        if (part.kind === 'cdc.events') this.addCauses(effect.seq);
+      }
+    }
+  }
+
+  /** Queues and ticks break the chains of causes, so the first message of each label that names the subject belongs too. */
+  addFirstOfEachLabel(to: SimTime): void {
+    const labels = new Set(this.parts.map(({ label }) => label));
+    for (const part of this.news) {
+      if (part.at < this.from || part.at > to || labels.has(part.label)) continue;
+      labels.add(part.label);
+      this.take(part);
+      if (part.call !== undefined) this.addCauses(part.item.seq);
+    }
+  }
+
+  /** A request brings its first reply. */
+  addReplies(to: SimTime): void {
+    for (const request of this.parts.filter(
+      ({ kind, call }) => call !== undefined && !kind.endsWith('-response'),
+    )) {
+      const reply = this.all.find(
+        (part) => part.kind.endsWith('-response') && isReplyTo(part, request) && part.at >= request.dueAt,
+      );
+      if (reply !== undefined && reply.at <= to && !reply.isRoutine) this.chosen.add(reply);
+    }
+  }
+
+  /** Each replica's copy of a drawn entry, and the first ack. */
+  addCopies(): void {
+    const appends = this.parts.filter(isAppend);
+    for (const entry of new Set(appends.map(entryOf))) {
+      const about = this.all.filter((part) => part.raft !== null && entryOf(part) === entry);
+      const served = new Set(appends.filter((part) => entryOf(part) === entry).map((part) => part.to));
+      for (const copy of about.filter((part) => isAppend(part) && part.fate === 'arrives')) {
+        if (!served.has(copy.to)) this.chosen.add(copy);
+        served.add(copy.to);
+      }
+      const ack = about.find(isAck);
+      if (ack !== undefined) this.chosen.add(ack);
+    }
+  }
+
+  /** For each drawn request for votes, the answers that decided it: the grants up to a majority, or else all. */
+  addVotes(): void {
+    for (const { raft, from, at } of this.parts.filter(({ label }) => label.endsWith('Vote'))) {
+      const isOfRound = (part: Part, type: string) =>
+        part.raft?.group === raft?.group && part.raft?.message.type === type && part.at >= at;
+      const type = raft?.message.type ?? '';
+      const requests = this.all.filter((part) => isOfRound(part, type) && part.from === from);
+      const asked = requests.filter((part) => part.at === at);
+      const next = requests.find((part) => part.at > at)?.at ?? Infinity;
+      const answers = this.all.filter(
+        (part) => isOfRound(part, `${type}Resp`) && part.to === from && part.at < next,
+      );
+      const grants = answers.filter(({ label, fate }) => label === 'yes' && fate === 'arrives');
+      // The candidate votes for itself.
+      const needed = Math.ceil(asked.length / 2);
+      for (const part of [...asked, ...(grants.length >= needed ? grants.slice(0, needed) : answers)])
+        this.chosen.add(part);
+    }
+  }
+
+  /** Takes what an item on a chain of causes contributes, and says whether the chain goes on. */
+  private visit(item: Handled, isOwn: boolean): boolean {
+    const cause = this.items.get(item.cause);
+    const { timer } = item;
+    if (timer !== null) {
+      // A timer's work was also caused by what arrived about the subject while the timer ran.
+      for (const part of this.news) {
+        const isMeanwhile = (cause?.at ?? this.from) <= part.dueAt && part.dueAt <= item.at;
+        if (part.to === item.process && part.fate === 'arrives' && isMeanwhile && reads(timer, part))
+          this.addCauses(part.item.seq);
+      }
+      // A timer that its last round has armed, or a client's think time, follows from nothing.
+      const armedBy = cause === undefined ? [] : this.partsIn(cause);
+      return cause?.timer !== timer && timer !== 'user.next' && !armedBy.some(({ isRoutine }) => isRoutine);
+    }
+    if (item.sent === null) return true;
+    const isWanted = (part: Part) =>
+      isOwn ? part.names !== 'other-region' || part.raft === null : !isAlien(part);
+    const wanted = this.partsIn(item).filter(isWanted);
+    const [first] = wanted;
+    if (first === undefined) return false;
+    const notable = wanted.filter(({ isRoutine }) => !isRoutine);
+    for (const part of notable.length > 0 ? notable : [first]) this.take(part);
+    // A reply brings its request, wherever the chain goes.
+    const request = this.all.findLast((other) => isReplyTo(first, other) && other.dueAt <= first.at);
+    if (request !== undefined) this.addCauses(request.item.seq, true);
+    return true;
+  }
+
+  /** A message brings the rest of its broadcast. */
+  private take(part: Part): void {
+    this.chosen.add(part);
+    for (const sibling of (this.effects.get(part.item.cause) ?? []).flatMap((item) => this.partsIn(item)))
+      if (sibling.label === part.label && sibling.to !== part.to && !isAlien(sibling))
+        this.chosen.add(sibling);
+  }
+
+  private partsIn({ seq }: Handled): readonly Part[] {
+    return this.partsBySeq.get(seq) ?? [];
+  }
+}
+
+/** Without replies whose request is not drawn, and without all acks but the first to each append. */
+function withoutStrays(parts: readonly Part[]): Part[] {
+  const unacked = new Set<string>();
+  return parts.filter((part) => {
+    if (isAppend(part)) unacked.add(`${part.to} ${part.from}`);
+    if (isAck(part)) return unacked.delete(`${part.from} ${part.to}`);
+    const isReply = part.kind.endsWith('-response') && part.call !== undefined;
+    return !isReply || parts.some((request) => isReplyTo(part, request));
+  });
+}

@@ -1,0 +1,128 @@
+import type { Flow, FlowArrow, FlowEvent, FlowSpec } from '../../model/flow.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import { choose } from './choose.ts';
+import { laneIdOf, rankOf, rolesOf } from './lanes.ts';
+import type { Part } from './parts.ts';
+import type { Recording } from './recorder.ts';
+import { recordsLike, recordsOfSteps, subjectOf } from './subject.ts';
+
+/** What the last step causes at once may first wait for a disk. */
+const TAIL_US = 20_000;
+/** With more arrows than this, a flow follows only each step's own record. */
+const ARROWS_MAX = 32;
+/** A message that is sent more often than this between two steps is drawn once, with its count. */
+const REPEATS_MAX = 3;
+/** A timer has ended a wait if it fired at most this long before. */
+const WOKEN_US = 5_000;
+
+const lastStepAt = ({ from, steps }: FlowSpec) => Math.max(from, ...steps.map(({ at }) => at));
+
+/** How far the recording of a flow must reach. */
+export function recordedUntil(spec: FlowSpec): SimTime {
+  return lastStepAt(spec) + TAIL_US;
+}
+
+export function flowOf(spec: FlowSpec, whole: Recording): Flow {
+  // A recording may have come further for an earlier question, which must not change the answer to this one.
+  const until = recordedUntil(spec);
+  const items = whole.items.filter(({ at, sent }) => (sent?.delivery.sentAt ?? at) <= until);
+  const recording = { ...whole, items };
+  const own = recordsOfSteps(spec, recording.records);
+  const flow = flowAlong(spec, recording, own, recordsLike(spec, own, recording.records));
+  return flow.arrows.length > ARROWS_MAX ? flowAlong(spec, recording, own, []) : flow;
+}
+
+function flowAlong(
+  spec: FlowSpec,
+  recording: Recording,
+  own: readonly (TraceRecord | null)[],
+  like: readonly TraceRecord[],
+): Flow {
+  const { action, from, steps } = spec;
+  const { items } = recording;
+  const to = lastStepAt(spec);
+  const subject = subjectOf(action, own, like);
+  const named = 'process' in action ? (action.process ?? '') : '';
+  const target = recording.processes.find(({ id }) => id === named);
+  const processes = recording.processes.toSorted((a, b) => rankOf(a) - rankOf(b));
+  const laneIds = new Map(processes.map((row) => [row.id, laneIdOf(row, subject, target)]));
+  const eventOf = eventsIn(recording);
+
+  const anchors = [...own.filter((record) => record !== null), ...like];
+  const parts = choose(items, subject, anchors, from, to).filter((part) => {
+    const ends = [laneIds.get(part.from), laneIds.get(part.to)];
+    // Streaming clusters name no Region, span or key, so the rule cannot tell their messages apart.
+    return !ends.includes(undefined) && ends[0] !== ends[1] && !part.kind.startsWith('stream.');
+  });
+  const arrows = folded(parts, spec, laneIds).map(([part, count]): FlowArrow => {
+    const { item, at, from: sender, to: receiver, dueAt, fate, family, content } = part;
+    return {
+      ...eventOf(at, item.cause),
+      seq: item.seq,
+      from: sender,
+      to: receiver,
+      dueAt,
+      fate,
+      family,
+      content,
+      count,
+    };
+  });
+  const marks = steps.map(({ at }, i) => ({
+    ...eventOf(at, own[i]?.item ?? 0),
+    process: at === from ? named : (own[i]?.by ?? ''),
+  }));
+
+  const involved = [
+    named,
+    ...marks.map(({ process }) => process),
+    ...arrows.flatMap((each) => [each.from, each.to]),
+  ];
+  const isShown = (lane: string) => involved.some((process) => laneIds.get(process) === lane);
+  // Regions have their leaders' bars only where Raft's messages are drawn.
+  const regions = parts.some(({ kind }) => kind === 'raft.batch') ? subject.regions : [];
+  const lanes = [...new Set(laneIds.values())].filter(isShown).map((id) => ({
+    id,
+    processes: processes.map((row) => row.id).filter((process) => laneIds.get(process) === id),
+    roles: laneIds.has(id)
+      ? rolesOf(id, recording, { ...subject, regions }, [from, to], ({ at, item }) => eventOf(at, item))
+      : [],
+  }));
+  const sent = items.filter((item) => item.sent !== null && item.sent.delivery.sentAt >= from).length;
+  return { lanes, arrows, marks, sent };
+}
+
+/** Each part that is drawn, with the number of parts that it stands for. */
+function folded(
+  parts: readonly Part[],
+  { steps }: FlowSpec,
+  laneIds: ReadonlyMap<ProcessId, string>,
+): (readonly [Part, number])[] {
+  const keyOf = ({ at, from, to, label }: Part) =>
+    [steps.findLastIndex((step) => step.at <= at), laneIds.get(from), laneIds.get(to), label].join();
+  // One batch may carry the same for several Regions.
+  const distinct = parts.filter(
+    (part) => parts.find(({ item, label }) => item === part.item && label === part.label) === part,
+  );
+  const keys = distinct.map(keyOf);
+  return distinct.flatMap((part, i) => {
+    const count = keys.filter((key) => key === keys[i]).length;
+    if (count <= REPEATS_MAX) return [[part, 1] as const];
+    return keys.indexOf(keyOf(part)) === i ? [[part, count] as const] : [];
+  });
+}
+
+/** Finds the timer that set something off, which happened while the item `seq` was handled. A poll only passes work on. */
+function eventsIn({ items }: Recording): (at: SimTime, seq: number) => FlowEvent {
+  const bySeq = new Map(items.map((item) => [item.seq, item]));
+  return (at, seq) => {
+    let item = bySeq.get(seq);
+    while (item !== undefined && at - item.at < WOKEN_US) {
+      if (item.timer !== null && item.timer !== 'poll') return { at, timer: item.timer };
+      item = bySeq.get(item.cause);
+    }
+    return { at, timer: '' };
+  };
+}

@@ -1,0 +1,91 @@
+import type { FlowEvent, FlowLane, FlowRole } from '../../model/flow.ts';
+import type { ProcessRow } from '../../model/frame.ts';
+import { processOfCapture } from '../../model/ids.ts';
+import type { ProcessId, RegionId } from '../../model/ids.ts';
+import { samePlain } from '../../base/same.ts';
+import { serverKind } from '../../model/servers.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { SpanState, TraceEvent, TraceRecord } from '../../model/trace.ts';
+import type { Recording } from './recorder.ts';
+import type { Subject } from './subject.ts';
+
+type Process = Pick<ProcessRow, 'id' | 'kind' | 'cluster'>;
+
+/** The members of PD, of etcd and of the downstream cluster share a lane, unless the flow is about one of them. */
+export function laneIdOf(
+  { id, kind, cluster }: Process,
+  { isPd }: Subject,
+  target: Process | undefined,
+): string {
+  if (cluster === 'recovery' && (kind === 'store' || kind === 'pd'))
+    return target?.cluster === 'recovery' ? id : 'downstream';
+  return (kind === 'pd' || kind === 'etcd') && !isPd && target?.kind !== kind ? kind : id;
+}
+
+/** Clients first, then PD, stores and captures, and last what they write to. */
+export function rankOf({ kind, cluster }: Process): number {
+  return (cluster === 'recovery' ? 10 : 0) + serverKind(kind).rank;
+}
+
+/** What a process is to the subject just before `from`, and after each change up to `to`. */
+export function rolesOf(
+  process: ProcessId,
+  { before, records }: Recording,
+  subject: Pick<Subject, 'regions' | 'spans'>,
+  [from, to]: readonly [SimTime, SimTime],
+  eventOf: (record: TraceRecord) => FlowEvent,
+): FlowLane['roles'] {
+  const store = before.stores.find((row) => row.process === process)?.id;
+  const health = before.processes.find(({ id }) => id === process)?.health ?? 'down';
+  const spans = new Map<string, SpanState>();
+  let role: FlowRole = {
+    ...NO_ROLE,
+    health,
+    leads: subject.regions.filter((id) =>
+      before.regions.some((row) => row.id === id && row.leader === store),
+    ),
+    isOwner: subject.spans.length > 0 && before.captures.some((row) => row.process === process && row.owner),
+  };
+  const after = (event: TraceEvent, isOwn: boolean): FlowRole => {
+    if (event.kind === 'span.state-changed' && subject.spans.includes(event.span)) {
+      const holder = event.to === 'Absent' ? null : (event.secondary ?? event.primary);
+      if (holder !== null && processOfCapture(holder) === process) spans.set(event.span, event.to);
+      else spans.delete(event.span);
+      return { ...role, spans: [...spans.values()] };
+    }
+    if (event.kind === 'owner.elected') return { ...role, isOwner: event.process === process };
+    if ('process' in event && event.process === process) return afterSignal(role, event);
+    return isOwn ? afterElection(role, event, subject.regions) : role;
+  };
+  const roles = [{ ...role, at: from - 1, timer: '' }];
+  for (const record of records) {
+    const next = record.at > to ? role : after(record.event, record.by === process);
+    if (samePlain(next, role)) continue;
+    role = next;
+    if (roles.at(-1)?.at === record.at) roles.pop();
+    roles.push({ ...role, ...eventOf(record) });
+  }
+  return roles;
+}
+
+const NO_ROLE: FlowRole = { health: 'up', leads: [], campaigns: [], isOwner: false, spans: [] };
+
+function afterSignal(role: FlowRole, { kind }: TraceEvent): FlowRole {
+  if (kind === 'process.crashed') return { ...NO_ROLE, health: 'down' };
+  if (kind === 'process.paused') return { ...role, health: 'paused' };
+  return kind === 'process.started' || kind === 'process.resumed' ? { ...role, health: 'up' } : role;
+}
+
+function afterElection(role: FlowRole, event: TraceEvent, regions: readonly RegionId[]): FlowRole {
+  if (event.kind !== 'raft.role-changed' && event.kind !== 'region.destroyed') return role;
+  const { region } = event;
+  if (!regions.includes(region)) return role;
+  const now = event.kind === 'raft.role-changed' ? event.role : 'follower';
+  const withRegion = (ids: readonly RegionId[], has: boolean) =>
+    regions.filter((id) => (id === region ? has : ids.includes(id)));
+  return {
+    ...role,
+    leads: withRegion(role.leads, now === 'leader'),
+    campaigns: withRegion(role.campaigns, now.endsWith('candidate')),
+  };
+}

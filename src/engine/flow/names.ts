@@ -1,0 +1,33 @@
+import type { RegionId } from '../../model/ids.ts';
+
+/** Messages, trace events and actions name Regions, spans and keys in fields of the same names, so one reader serves all three. */
+export interface Names {
+  readonly regions: readonly RegionId[];
+  readonly spans: readonly string[];
+  readonly keys: readonly string[];
+}
+
+/** The values at the end of a path of fields. A list on the way stands for each of its members. */
+export function valuesAt(value: unknown, ...path: readonly string[]): unknown[] {
+  if (Array.isArray(value)) return value.flatMap((member) => valuesAt(member, ...path));
+  const [field, ...rest] = path;
+  if (field === undefined) return value === undefined || value === null ? [] : [value];
+  return typeof value === 'object' && value !== null ? valuesAt(Reflect.get(value, field), ...rest) : [];
+}
+
+const PATHS = {
+  regions: ['region', 'region.id', 'newRegion', 'source', 'target', 'regions', 'regions.id', 'infos.region'],
+  spans: ['span', 'span.id', 'table.span', 'tables.span'],
+  keys: ['key', 'pairs.key', 'rows.key'],
+};
+
+export function namesIn(thing: object): Names {
+  const read = (paths: readonly string[]) => paths.flatMap((path) => valuesAt(thing, ...path.split('.')));
+  // The rows of an initial scan are about the subscription, whatever their keys.
+  const isScan = valuesAt(thing, 'initialized').includes(true);
+  return {
+    regions: read(PATHS.regions).filter((id) => typeof id === 'number'),
+    spans: read(PATHS.spans).filter((id) => typeof id === 'string'),
+    keys: isScan ? [] : read(PATHS.keys).filter((key) => typeof key === 'string'),
+  };
+}

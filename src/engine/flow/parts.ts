@@ -1,0 +1,74 @@
+import type { FlowArrow, MessageContent } from '../../model/flow.ts';
+import type { Message as RaftMessage } from '../../raft/index.ts';
+import type { EtcdRaft } from '../../systems/etcd/msg.ts';
+import { raftBatchOf } from '../frames/inspect-message.ts';
+import { contentOf, raftContentOf } from './content.ts';
+import { namesIn, valuesAt } from './names.ts';
+import type { Names } from './names.ts';
+import type { Handled } from './recorder.ts';
+import type { Subject } from './subject.ts';
+
+/** A chain of causes passes through these, but they are never drawn. */
+const SILENT = /^(MsgHeartbeat|MsgHeartbeatResp|commit|MsgApp compact-log)$/;
+/** These are sent by the clock, and drawn only where a step waited for one. */
+const ROUTINE =
+  /^(pd\.store-heartbeat|cdc\.(resolved|check-leader)|etcd\.(keep-alive|renew)|ticdc\.heartbeat$|kv\.health)/;
+const WORKLOAD = /^(rows|Msg(App|Broadcast) (txn|write))$/;
+
+/** A message, or one message of a Raft batch, with all that the rule asks about it. */
+export interface Part extends Pick<FlowArrow, 'from' | 'to' | 'at' | 'dueAt' | 'fate' | 'family'> {
+  readonly item: Handled;
+  readonly kind: string;
+  readonly content: MessageContent;
+  /** Parts with the same label are drawn with the same words. */
+  readonly label: string;
+  /** The same in a request and in its reply. */
+  readonly call: unknown;
+  readonly raft: { readonly group: number; readonly message: RaftMessage } | null;
+  /** Whether it names the subject, another key of the subject's Regions, another Region, or nothing. */
+  readonly names: 'subject' | 'other-key' | 'other-region' | 'nothing';
+  readonly isSilent: boolean;
+  readonly isRoutine: boolean;
+  /** The workload's own traffic, and a leader's regular report, name a Region too. */
+  readonly isLoad: boolean;
+}
+
+export function partsOf(item: Handled, subject: Subject): Part[] {
+  if (item.sent === null) return [];
+  const { delivery, family, fate } = item.sent;
+  const { from, to, sentAt: at, message } = delivery;
+  const { kind } = message;
+  const partOf = (content: MessageContent, names: Part['names'], raft: Part['raft']): Part => {
+    const label = [content.what, ...content.of].join(' ');
+    const isSilent = raft !== null && SILENT.test(label);
+    const isOfWorkload = subject.key === null && (family === 'client' || WORKLOAD.test(label));
+    const [call] = ['requestId', 'request', 'id'].flatMap((field) => valuesAt(message, field));
+    const dueAt = fate === 'waits' ? delivery.dueAt : item.at;
+    return {
+      ...{ item, kind, from, to, at, dueAt, fate, family, content, label, call, raft, names, isSilent },
+      isRoutine: isSilent || ROUTINE.test(kind),
+      isLoad: isOfWorkload || kind === 'pd.region-heartbeat',
+    };
+  };
+  if (kind === 'etcd.raft') {
+    const raft = { group: 0, message: (message as EtcdRaft).message };
+    const isOwn = subject.isPd && raft.message.type.includes('Vote');
+    return [partOf(contentOf(message), isOwn ? 'subject' : 'nothing', raft)];
+  }
+  const batch = raftBatchOf(message);
+  if (batch === null)
+    return [partOf(contentOf(message, subject.spans), relation(namesIn(message), subject), null)];
+  return batch.items.map(({ region, message: raft }) => {
+    const keys = raft.entries.flatMap(({ data }) => (data === null ? [] : namesIn(data).keys));
+    const names = relation({ regions: [region], spans: [], keys }, subject);
+    return partOf(raftContentOf(raft, [region]), names, { group: region, message: raft });
+  });
+}
+
+function relation({ regions, spans, keys }: Names, subject: Subject): Part['names'] {
+  const isOfRegion = regions.some((id) => subject.regions.includes(id));
+  if (subject.key !== null && keys.includes(subject.key)) return 'subject';
+  if (keys.length === 0 && (isOfRegion || spans.some((id) => subject.spans.includes(id)))) return 'subject';
+  if (regions.length > 0 && !isOfRegion) return 'other-region';
+  return keys.length > 0 ? 'other-key' : 'nothing';
+}

@@ -1,0 +1,97 @@
+import type { FlowArrow } from '../../model/flow.ts';
+import type { FlightFamily, Frame } from '../../model/frame.ts';
+import type { ProcessId } from '../../model/ids.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import type { Delivery } from '../../sim/item.ts';
+import { isLoss } from '../../sim/prospects.ts';
+import type { Prospect } from '../../sim/prospects.ts';
+import { frameOf } from '../frames/frame.ts';
+import { handleNext } from '../frames/spacetime.ts';
+import type { Run } from '../run/run.ts';
+import { familyOf } from '../servers/flights.ts';
+
+/** A recording stops here, which bounds its memory and the time that choosing takes. */
+const ITEMS_MAX = 100_000;
+
+/** A queue item that was handled `at` that moment, or a message that is still on its way. */
+export interface Handled {
+  readonly seq: number;
+  readonly cause: number;
+  readonly at: SimTime;
+  readonly process: ProcessId;
+  /** The kind of a timer; null for any other item. */
+  readonly timer: string | null;
+  readonly sent: {
+    readonly delivery: Delivery;
+    readonly family: FlightFamily;
+    readonly fate: FlowArrow['fate'];
+  } | null;
+}
+
+export interface Recording {
+  /** The cluster just before the command. */
+  readonly before: Frame;
+  /** Also those that were started after it. */
+  readonly processes: Frame['processes'];
+  readonly items: readonly Handled[];
+  readonly records: readonly TraceRecord[];
+}
+
+/** Replays a copy of the run from just before a command, and keeps every item with its payload. */
+export class Recorder {
+  private readonly before: Frame;
+  private readonly items: Handled[] = [];
+  private readonly records: TraceRecord[] = [];
+  private hasEnded = false;
+
+  constructor(private readonly run: Run) {
+    this.before = frameOf(run);
+    run.listener = (record) => void this.records.push(record);
+  }
+
+  get isFull(): boolean {
+    return this.items.length >= ITEMS_MAX;
+  }
+
+  /** Handles at most `itemsMax` items; true once it has come to `until`, or can go no further. */
+  advance(until: SimTime, itemsMax: number): boolean {
+    const { run } = this;
+    for (let i = 0; i < itemsMax; i++) {
+      if (this.hasEnded || this.isFull || run.nextAt > until) return true;
+      this.hasEnded = !handleNext(run, (item, prospect) => {
+        const { seq, cause, to: process } = item;
+        if (item.type === 'deliver') this.items.push(this.messageOf(item, prospect, run.world.now));
+        else {
+          const timer = item.type === 'timer' ? (item.timer?.kind ?? '') : null;
+          this.items.push({ seq, cause, at: run.world.now, process, timer, sent: null });
+        }
+      });
+    }
+    return false;
+  }
+
+  get recording(): Recording {
+    const { world } = this.run;
+    const onTheirWay = [
+      ...world.backlogs().map((waiting) => this.messageOf(waiting, 'waits', Infinity)),
+      ...world.flights().map((flight) => this.messageOf(flight, world.prospect(flight), flight.dueAt)),
+    ];
+    const { processes } = frameOf(this.run);
+    return { before: this.before, processes, items: [...this.items, ...onTheirWay], records: this.records };
+  }
+
+  private messageOf(delivery: Delivery, prospect: Prospect, at: SimTime): Handled {
+    const { seq, cause, to: process } = delivery;
+    const kept = prospect === 'waits' ? 'waits' : 'arrives';
+    const family = familyOf(delivery, this.run.world);
+    return {
+      seq,
+      cause,
+      at,
+      process,
+      timer: null,
+      sent: { delivery, family, fate: isLoss(prospect) ? 'lost' : kept },
+    };
+  }
+}

@@ -1,0 +1,77 @@
+import type { FlowSpec } from '../../model/flow.ts';
+import type { RegionId } from '../../model/ids.ts';
+import type { TraceRecord } from '../../model/trace.ts';
+import { namesIn, valuesAt } from './names.ts';
+
+/** What a flow is about: all that the command and the records of its steps name. */
+export interface Subject {
+  readonly regions: readonly RegionId[];
+  readonly spans: readonly string[];
+  readonly key: string | null;
+  /** One of PD's members is elected, so they have a lane each. */
+  readonly isPd: boolean;
+}
+
+/** The record of each step. It is null for a step that is the command itself. */
+export function recordsOfSteps(
+  { action, from, steps }: FlowSpec,
+  records: readonly TraceRecord[],
+): (TraceRecord | null)[] {
+  const key = keyOf(action);
+  return steps.map(({ at, record }) => {
+    const then = at === from ? [] : records.filter((each) => each.at === at);
+    // Steps that are measured, such as "caught up", have only a moment.
+    return (
+      then.find(({ n }) => n === record) ??
+      then.find(({ event }) => key !== null && namesIn(event).keys.includes(key)) ??
+      then.at(-1) ??
+      null
+    );
+  });
+}
+
+/** A step such as "captures follow it" is the last of several like records. These are the ones since the step before. */
+export function recordsLike(
+  { action, from, steps }: FlowSpec,
+  own: readonly (TraceRecord | null)[],
+  records: readonly TraceRecord[],
+): TraceRecord[] {
+  const { regions } = subjectOf(action, own, []);
+  const isAbout = ({ event }: TraceRecord) =>
+    namesIn(action).regions.length === 0 || namesIn(event).regions.some((id) => regions.includes(id));
+  const sortOf = ({ event }: TraceRecord) => [event.kind, ...valuesAt(event, 'role')].join();
+  return own.flatMap((record, i) => {
+    if (record === null || record.n !== steps[i]?.record) return [];
+    const since = steps[i - 1]?.at ?? from;
+    return records.filter(
+      (other) =>
+        since < other.at &&
+        other.at <= record.at &&
+        other.event.kind === record.event.kind &&
+        sortOf(other) === sortOf(record) &&
+        isAbout(other),
+    );
+  });
+}
+
+export function subjectOf(
+  action: FlowSpec['action'],
+  own: readonly (TraceRecord | null)[],
+  like: readonly TraceRecord[],
+): Subject {
+  const events = [...own, ...like].flatMap((record) => record?.event ?? []);
+  // An event with a list of Regions, such as a resolved ts, is about none of them in particular.
+  const names = [action, ...events.filter((event) => !('regions' in event))].map(namesIn);
+  return {
+    regions: [...new Set(names.flatMap(({ regions }) => regions))],
+    spans: [...new Set(names.flatMap(({ spans }) => spans))],
+    key: keyOf(action),
+    isPd: events.some(({ kind }) => kind === 'pd.elected'),
+  };
+}
+
+/** Where a command names a Region too, its key is only a boundary. */
+function keyOf(action: FlowSpec['action']): string | null {
+  const { regions, keys } = namesIn(action);
+  return regions.length === 0 ? (keys[0] ?? null) : null;
+}

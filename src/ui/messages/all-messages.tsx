@@ -1,0 +1,174 @@
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import type { ReactNode } from 'react';
+import { US_PER_MS } from '../../model/time.ts';
+import { ActionsMenu } from '../actions/actions-menu.tsx';
+import type { Size } from '../base/geometry.ts';
+import { storesById } from '../base/lookup.ts';
+import { messageOf, processOf } from '../base/refs.ts';
+import { tickMs } from '../strings/format.ts';
+import { refUnder } from '../widgets/listeners.ts';
+import { causalityOf } from './causality.ts';
+import { layoutSpaceTime } from './layout-spacetime.ts';
+import type { SpaceTimeLayout } from './layout-spacetime.ts';
+import { MessagesHeader } from './messages-header.tsx';
+import { paintSpaceTime } from './paint-spacetime.ts';
+import { usePage, useUi } from '../state/context.ts';
+import type { UiState } from '../state/store.ts';
+import { say } from '../strings/index.ts';
+import type { Paint } from '../widgets/layer.tsx';
+import { Layer, useSize } from '../widgets/layer.tsx';
+import { filterOf } from './shown.ts';
+import { ChainRow } from './spacetime-chain.tsx';
+import { HoverCard, LaneName } from './spacetime-labels.tsx';
+import type { Hover } from './spacetime-labels.tsx';
+import { useDiagramInput } from './use-diagram-input.ts';
+
+const depends = (state: UiState) => [state.selection];
+
+type Drawn = Pick<
+  UiState,
+  'focus' | 'isFocused' | 'shown' | 'shownAt' | 'diagram' | 'spaceTime' | 'familiesOff'
+>;
+
+function layoutOf(state: Drawn, { w, h }: Size): SpaceTimeLayout | null {
+  const { shown: frame, spaceTime } = state;
+  if (frame === null || spaceTime === null || w < 200) return null;
+  const filter = filterOf(state);
+  const replicas = frame.peers
+    .filter(({ region }) => region === filter.region)
+    .flatMap(({ store, role, term }) => {
+      const row = storesById(frame.stores).get(store);
+      return row === undefined
+        ? []
+        : [{ process: row.process, role: row.health === 'down' ? ('follower' as const) : role, term }];
+    });
+  return layoutSpaceTime({
+    diagram: spaceTime,
+    processes: frame.processes,
+    filter,
+    replicas,
+    cursor: state.shownAt,
+    width: w,
+    height: h,
+  });
+}
+
+/** A playhead that has run past the piece changes nothing in the diagram, so the moment is kept until the next piece comes. */
+function momentKeeper() {
+  let kept: UiState | null = null;
+  return (state: UiState) => {
+    const isPast = state.playing && state.shownAt > (state.spaceTime?.to ?? 0);
+    if (kept === null || !isPast || kept.spaceTime !== state.spaceTime) kept = state;
+    return { shown: kept.shown, shownAt: kept.shownAt };
+  };
+}
+
+/** Each piece takes a replay, so the engine is asked only while the diagram is shown. */
+function useDiagramQueries(): void {
+  const { store, controller } = usePage();
+  useEffect(() => {
+    store.setState({ isDiagramShown: true });
+    controller.refresh();
+    return () => store.setState({ isDiagramShown: false, spaceTime: null });
+  }, [store, controller]);
+}
+
+/** Processes as lines, messages between them, and for a chosen message what caused it and what it caused. */
+export function AllMessages({ note, children }: { note: string | null; children?: ReactNode }) {
+  const pane = useRef<HTMLDivElement>(null);
+  const size = useSize(pane);
+  const [hover, setHover] = useState<Hover | null>(null);
+  useDiagramQueries();
+  const [momentOf] = useState(momentKeeper);
+  const state = useUi((all) => ({
+    diagram: all.diagram,
+    spaceTime: all.spaceTime,
+    ...momentOf(all),
+    focus: all.focus,
+    isFocused: all.isFocused,
+    selection: all.selection,
+    familiesOff: all.familiesOff,
+  }));
+  const { spaceTime: piece, shown: frame, selection } = state;
+  const chosen = messageOf(selection);
+  const causality = useMemo(
+    () => (piece === null || chosen === null ? null : causalityOf(piece, chosen)),
+    [piece, chosen],
+  );
+  const layout = useMemo(() => layoutOf(state, size), [state, size]);
+  const canvas = useMemo(
+    () => ({ w: size.w, h: Math.max(size.h, layout?.height ?? 0) }),
+    [size, layout?.height],
+  );
+  const hovered = hover?.seq ?? null;
+  const paint = useCallback<Paint>(
+    (ctx, all, colours) => {
+      if (layout === null) return;
+      const selectedProcess = all.isFocused ? null : processOf(all.selection, all.shown);
+      paintSpaceTime(
+        ctx,
+        layout,
+        {
+          // While the run plays, the playhead is often past the newest piece.
+          cursor: all.playing ? Math.min(all.shownAt, layout.to) : all.shownAt,
+          selection: all.isFocused ? null : all.selection,
+          selectedProcess,
+          causality,
+          hovered,
+        },
+        colours,
+        size.w,
+      );
+    },
+    [size, layout, causality, hovered],
+  );
+
+  const { visit, messageAt } = useDiagramInput(pane, { layout, piece, chosen, causality }, setHover);
+
+  return (
+    <section
+      aria-label={say.spacetime.label}
+      className="flex min-h-0 min-w-0 flex-1 flex-col"
+      data-view="spacetime"
+    >
+      <MessagesHeader note={note}>{children}</MessagesHeader>
+      <ActionsMenu targetAt={(event) => messageAt(event) ?? refUnder(event)}>
+        <div ref={pane} className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto">
+          <div className="relative" style={{ width: canvas.w, height: canvas.h }}>
+            <Layer size={canvas} paint={paint} depends={depends} className="absolute inset-0" />
+            <button
+              type="button"
+              data-diagram=""
+              aria-label={`${say.dock.tools.messages}. ${say.spacetime.keys}`}
+              className="absolute inset-0 cursor-default bg-transparent"
+            />
+            {layout?.lanes.map((lane) => (
+              <LaneName
+                key={lane.row.id}
+                id={lane.row.id}
+                members={lane.members}
+                y={lane.y}
+                isUp={lane.row.health === 'up'}
+                isSelected={processOf(selection ?? '', frame) === lane.row.id}
+              />
+            ))}
+            {piece === null && (
+              <p className="chart-voice absolute inset-0 flex items-center justify-center text-[15px] text-ink-3">
+                {say.spacetime.waiting}
+              </p>
+            )}
+            {piece !== null && layout?.arrows.length === 0 && (
+              <p className="chart-voice pointer-events-none absolute top-[20px] left-[120px] bg-panel px-1 text-[15px] text-ink-3">
+                {say.spacetime.none(tickMs((piece.to - piece.from) / US_PER_MS))}
+              </p>
+            )}
+            {hover !== null && <HoverCard hover={hover} canvas={canvas} />}
+          </div>
+        </div>
+      </ActionsMenu>
+      {piece !== null && causality !== null && (
+        <ChainRow piece={piece} causality={causality} choose={visit} />
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,56 @@
+import type { Action } from '../../../model/command.ts';
+import type { ExperimentState, OwnWrite } from '../../../model/experiment.ts';
+import type { Flow, FlowSpec } from '../../../model/flow.ts';
+import { nodeNumberOf } from '../../narration/design-verbs/views.ts';
+import type { Episode } from '../../narration/episode.ts';
+import type { Step } from '../../narration/evidence.ts';
+import { plainOf } from '../../narration/markup.ts';
+import { tellEpisode } from '../../narration/tell-episode.ts';
+import type { Moment } from '../../narration/tell-episode.ts';
+import { followOwnWrite } from '../../narration/write-steps.ts';
+
+/** A finished flow with fewer arrows would only mislead, and one with more arrows or lanes cannot be read. */
+const ARROWS = { least: 3, most: 48 };
+const LANES_MAX = 10;
+
+/** The last command of an episode, as the sentence tells it. */
+export interface ToldAction {
+  readonly title: string;
+  /** Those that were found, in the order of `spec.steps`, and then those that are expected. */
+  readonly steps: readonly Step[];
+  readonly spec: FlowSpec;
+  readonly isFinished: boolean;
+}
+
+/** A streaming cluster's messages name no Region, span or key, so the rule could never choose among them. */
+function isOfStreaming(action: Action): boolean {
+  return 'view' in action || ('process' in action && nodeNumberOf(action.process) !== undefined);
+}
+
+/** Null if it can have no flow, such as where the sentence has no steps for it. */
+export function tellAction(
+  episode: Episode,
+  experiment: ExperimentState | null,
+  moment: Moment & { readonly ownWrite: OwnWrite | null },
+): ToldAction | null {
+  const told = tellEpisode(episode, experiment, moment);
+  const write = followOwnWrite(moment.ownWrite, episode, moment.frame, moment.now);
+  // A write keeps the sentence's steps through a later click, but the flow is that of the click.
+  const all = write?.stepsFrom === episode.lastAt ? write.steps : told.steps;
+  const command = episode.commands.at(-1);
+  if (command === undefined || all.length === 0 || isOfStreaming(command)) return null;
+  const found = all.flatMap((step) => (step.at === null ? [] : { ...step, at: step.at }));
+  const steps = found.map(({ at, record }) => ({ at, ...(record !== undefined && { record }) }));
+  return {
+    title: plainOf(told.lastOpening).replace(/[.。]$/, ''),
+    steps: [...found, ...all.filter(({ at }) => at === null)],
+    spec: { action: command, from: command.at, steps },
+    isFinished: found.length === all.length,
+  };
+}
+
+/** If it is not, all messages are shown in its place. */
+export function isWorthDrawing({ isFinished }: ToldAction, flow: Flow | null): flow is Flow {
+  if (flow === null || flow.arrows.length > ARROWS.most || flow.lanes.length > LANES_MAX) return false;
+  return flow.arrows.length >= ARROWS.least || !isFinished;
+}

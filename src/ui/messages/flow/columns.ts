@@ -1,0 +1,139 @@
+import type { Flow, FlowArrow, FlowLane, FlowRole } from '../../../model/flow.ts';
+import type { ProcessId } from '../../../model/ids.ts';
+import type { SimTime } from '../../../model/time.ts';
+import { serverName } from '../../base/server-name.ts';
+import { timeOf } from '../../narration/step-time.ts';
+import { brief } from '../../strings/format.ts';
+import { labelOf, timerName, words } from '../labels.ts';
+import type { ToldAction } from './action.ts';
+
+/** A longer pause is drawn as a wait. */
+const WAIT_US = 20_000;
+/** Messages with the same label share a line if they are sent within this time. */
+const TOGETHER_US = 700;
+
+interface Timed {
+  /** Infinity for a step that is still expected. */
+  readonly at: SimTime;
+  readonly timer: string;
+}
+
+/** An arrow between two lanes, by their places. */
+export interface LaneArrow {
+  readonly from: number;
+  readonly to: number;
+  readonly message: FlowArrow;
+}
+
+export type Column = Timed &
+  (
+    | { readonly is: 'role'; readonly lane: number; readonly words: string; readonly look: string }
+    | { readonly is: 'step'; readonly lane: number | null; readonly words: string; readonly number: number }
+    /** A broadcast, or the answers to one. */
+    | { readonly is: 'arrows'; readonly words: string; readonly arrows: readonly LaneArrow[] }
+    /** It ends `at` that moment. Its lines are its length, and the timer that ends it. */
+    | { readonly is: 'wait'; readonly lines: readonly string[] }
+  );
+
+/** A flow in the language of the page, with nothing left to look up. */
+export interface ToldFlow {
+  readonly title: string;
+  readonly from: SimTime;
+  readonly lanes: readonly { readonly id: string; readonly name: string }[];
+  /** In the order of time. */
+  readonly columns: readonly Column[];
+}
+
+export function tellFlow({ title, steps, spec: { from } }: ToldAction, flow: Flow): ToldFlow {
+  const laneOf = (process: ProcessId) => flow.lanes.findIndex(({ processes }) => processes.includes(process));
+  const events: Column[] = [
+    ...steps.map((step, i): Column => {
+      const { at = Infinity, timer = '', process = '' } = flow.marks[i] ?? {};
+      const lane = laneOf(process);
+      return {
+        is: 'step',
+        at,
+        timer,
+        lane: lane < 0 ? null : lane,
+        words: `${step.words} ${timeOf(step, steps, from)}`.trim(),
+        number: i + 1,
+      };
+    }),
+    ...flow.lanes.flatMap(({ roles }, lane) =>
+      roles.map((role): Column => ({ is: 'role', at: role.at, timer: role.timer, lane, ...tellRole(role) })),
+    ),
+    ...flow.arrows.map((message): Column => {
+      const arrows = [{ from: laneOf(message.from), to: laneOf(message.to), message }];
+      return { is: 'arrows', at: message.at, timer: message.timer, words: labelOf(message.content), arrows };
+    }),
+  ];
+  const ordered = events.toSorted((a, b) => (a.at === b.at ? 0 : a.at - b.at));
+  const lanes = flow.lanes.map((lane) => ({ id: lane.id, name: nameOf(lane) }));
+  return { title, from, lanes, columns: withWaits(joined(ordered).map(withCount), from) };
+}
+
+function nameOf({ id }: FlowLane): string {
+  const shared: Readonly<Record<string, string>> = words().lanes;
+  return shared[id] ?? (id.startsWith('r-') ? id : serverName(id));
+}
+
+function tellRole({ health, leads, campaigns, isOwner, spans }: FlowRole): { words: string; look: string } {
+  const { roles, comma } = words();
+  if (health !== 'up') return { words: roles[health], look: 'down' };
+  const isMoving = spans.some((state) => state !== 'Replicating');
+  const moves = spans.includes('Prepare') ? roles.prepares : roles.takesOver;
+  const parts = [
+    leads.length > 0 && roles.leads(leads),
+    campaigns.length > 0 && roles.campaigns(campaigns),
+    isOwner && roles.owner,
+    spans.length > 0 && (isMoving ? moves : roles.runs)(spans.length),
+  ];
+  return {
+    words: parts.filter(Boolean).join(comma),
+    look: campaigns.length > 0 || isMoving ? 'halfway' : 'role',
+  };
+}
+
+/** An arrow joins an earlier one with its label and its sender or receiver, but never moves before a step or a message that it follows. */
+function joined(events: readonly Column[]): Column[] {
+  const columns: Column[] = [];
+  for (const event of events) {
+    const [own] = event.is === 'arrows' ? event.arrows : [];
+    const isBefore = (column: Column) =>
+      column.is !== 'arrows' ||
+      column.arrows.some(({ to, message }) => to === own?.from && message.dueAt <= event.at);
+    const isLike = (column: Column) =>
+      column.is === 'arrows' &&
+      event.is === 'arrows' &&
+      column.words === event.words &&
+      event.at - column.at < TOGETHER_US &&
+      (column.arrows.every(({ from }) => from === own?.from) ||
+        column.arrows.every(({ to }) => to === own?.to));
+    const place = columns.findLastIndex(isLike);
+    const host = columns[place];
+    if (own !== undefined && host?.is === 'arrows' && place > columns.findLastIndex(isBefore))
+      columns[place] = { ...host, arrows: [...host.arrows, own] };
+    else columns.push(event);
+  }
+  return columns;
+}
+
+/** A line that stands for more messages than it has heads says how many. */
+function withCount(column: Column): Column {
+  if (column.is !== 'arrows') return column;
+  const count = column.arrows.reduce((sum, { message }) => sum + message.count, 0);
+  const ways = new Set(column.arrows.map(({ from, to }) => `${from} ${to}`));
+  return count > ways.size ? { ...column, words: `${column.words} ×${count}` } : column;
+}
+
+function withWaits(columns: readonly Column[], from: SimTime): Column[] {
+  return columns.flatMap((column, i): Column[] => {
+    const { at, timer } = column;
+    const us = at - Math.max(from, columns[i - 1]?.at ?? from);
+    if (at === Infinity || us <= WAIT_US) return [column];
+    return [
+      { is: 'wait', at, timer, lines: [brief(us), ...(timer === '' ? [] : [timerName(timer)])] },
+      column,
+    ];
+  });
+}

@@ -1,0 +1,202 @@
+import { useEffect, useId, useMemo, useRef, useState } from 'react';
+import type { ReactNode, RefObject } from 'react';
+import type { Flow } from '../../../model/flow.ts';
+import { copyText } from '../../base/clipboard.ts';
+import { saveFile } from '../../base/file.ts';
+import { exportImage } from '../../image/picture.ts';
+import { sourceOf } from '../../image/source.ts';
+import { NAMES_PX } from '../../lanes/drawing.ts';
+import { Lanes } from '../../lanes/lanes.tsx';
+import { place } from '../../stage/spot.tsx';
+import { usePage, useUi } from '../../state/context.ts';
+import { count } from '../../strings/format.ts';
+import { say } from '../../strings/index.ts';
+import { coloursFor, useSize } from '../../widgets/layer.tsx';
+import { familyColour } from '../families.tsx';
+import { cardLines, words } from '../labels.ts';
+import { HoverCard } from '../spacetime-labels.tsx';
+import type { ToldAction } from './action.ts';
+import { tellFlow } from './columns.ts';
+import type { ToldFlow } from './columns.ts';
+import './flow.css';
+import { layoutFlow, leastHeight } from './layout.ts';
+import type { FlowLayout } from './layout.ts';
+import { mermaidOf } from './mermaid.ts';
+import { FONT } from './place.ts';
+
+interface Props {
+  readonly action: ToldAction;
+  readonly flow: Flow;
+  readonly isBehind: boolean;
+  /** The way to all messages. */
+  readonly children: ReactNode;
+}
+
+/** The messages of one action as a sequence diagram. What lies after the playhead is faint, and what the run has not reached is left out. */
+export function FlowView({ action, flow, isBehind, children }: Props) {
+  const pane = useRef<HTMLDivElement>(null);
+  const figure = useRef<HTMLDivElement>(null);
+  const size = useSize(pane);
+  const { theme, at, newest } = useUi((state) => ({
+    theme: state.theme,
+    at: state.shownAt,
+    newest: state.shownNewest,
+  }));
+  const told = useMemo(() => tellFlow(action, flow), [action, flow]);
+  const layout = useMemo(
+    () => layoutFlow(told, size, (family) => familyColour(family, coloursFor(theme))),
+    [told, size, theme],
+  );
+  const [playhead, reached] = [layout.edgeAt(at), layout.edgeAt(Math.max(at, newest))];
+  useRoom(pane, leastHeight(told.lanes.length), size.h);
+  usePlayheadInView(pane, Math.min(playhead, layout.w));
+  const drawn = flow.arrows.reduce((sum, arrow) => sum + arrow.count, 0);
+  return (
+    <section
+      aria-label={words().flow.label}
+      className="flex min-h-0 min-w-0 flex-1 flex-col"
+      data-view="flow"
+      aria-busy={isBehind}
+    >
+      <header className="tool-head flow-head">
+        {children}
+        <span className="min-w-0 flex-1 truncate text-xs text-ink-2 max-sm:invisible">
+          {words().flow.count(drawn, count(flow.sent))}
+        </span>
+        <Exports told={told} figure={figure} />
+      </header>
+      <div
+        ref={pane}
+        className="min-h-0 flex-1 overflow-auto"
+        onScroll={({ currentTarget }) =>
+          currentTarget.style.setProperty('--scrolled', `${currentTarget.scrollLeft}px`)
+        }
+      >
+        <div ref={figure} className="lanes flow" style={{ width: layout.w, height: layout.h }}>
+          <svg
+            width={layout.w}
+            height={layout.h}
+            aria-hidden="true"
+            fontSize={FONT.px}
+            fontWeight={FONT.weight}
+          >
+            <Lanes drawing={layout.drawing} edge={reached} />
+          </svg>
+          {playhead < layout.w && (
+            <div className="flow-ahead" data-not-pictured="" style={{ left: playhead }} />
+          )}
+          <Arrows told={told} layout={layout} edge={reached} />
+        </div>
+      </div>
+    </section>
+  );
+}
+
+/** A button on each line of arrows. It shows the message's card, and moves the stage to its moment. */
+function Arrows({ told, layout, edge }: { told: ToldFlow; layout: FlowLayout; edge: number }) {
+  const { controller } = usePage();
+  const id = useId();
+  const [pointed, point] = useState<number | null>(null);
+  const names = (lanes: readonly number[]) =>
+    [...new Set(lanes)].map((lane) => told.lanes[lane]?.name).join(', ');
+  return layout.placed.map((placed, i) => {
+    const { column, x } = placed;
+    if (column.is !== 'arrows' || x >= edge) return null;
+    const box = layout.boxOf(placed);
+    const [senders, receivers] = [column.arrows.map(({ from }) => from), column.arrows.map(({ to }) => to)];
+    const lines = column.arrows.slice(0, 1).flatMap(({ message }) => cardLines(message));
+    return (
+      <div key={i} data-not-pictured="">
+        <button
+          type="button"
+          className="flow-arrow"
+          style={place(box)}
+          aria-label={`${names(senders)} → ${names(receivers)}: ${column.words}`}
+          aria-describedby={`${id}${i}`}
+          onPointerEnter={() => point(i)}
+          onPointerLeave={({ pointerType }) => pointerType === 'touch' || point(null)}
+          onFocus={() => point(i)}
+          onBlur={() => point(null)}
+          onClick={() => {
+            controller.pause();
+            void controller.seek(column.at);
+          }}
+        />
+        <span id={`${id}${i}`} hidden>
+          {lines.join('. ')}
+        </span>
+        {pointed === i && (
+          <HoverCard
+            hover={{ point: { x, y: box.y }, title: column.words, lines, seq: -1 }}
+            canvas={layout}
+          />
+        )}
+      </div>
+    );
+  });
+}
+
+function Exports({ told, figure }: { told: ToldFlow; figure: RefObject<HTMLElement | null> }) {
+  const { controller, store } = usePage();
+  const said = words().flow;
+  const copy = async () => {
+    const isCopied = await copyText(mermaidOf(told));
+    if (!isCopied) saveFile('raftide-flow.mmd', mermaidOf(told), 'text/plain');
+    controller.toast('info', isCopied ? said.copied : said.notCopied);
+  };
+  const save = async (pane: HTMLElement) => {
+    const source = sourceOf(store.getState(), pane);
+    try {
+      saveFile(
+        'raftide-flow.svg',
+        await exportImage(pane, 'svg', { ...source, words: `${told.title} · ${source.words}` }),
+      );
+    } catch (error) {
+      controller.toast('problem', say.sharing.failed(error instanceof Error ? error.message : String(error)));
+    }
+  };
+  return (
+    <>
+      <button type="button" className="btn min-h-[25px]" onClick={() => void copy()}>
+        {said.copy}
+      </button>
+      <button
+        type="button"
+        className="btn min-h-[25px]"
+        onClick={() => figure.current && void save(figure.current)}
+      >
+        {said.save}
+      </button>
+    </>
+  );
+}
+
+/** Raises the dock by what the lanes lack, until the flow is closed. A height that the visitor drags meanwhile stays. */
+function useRoom(pane: RefObject<HTMLElement | null>, neededPx: number, panePx: number): void {
+  const { store } = usePage();
+  const heights = useRef({ own: store.getState().dockPx, set: store.getState().dockPx });
+  useEffect(() => {
+    const dock = pane.current?.closest('.dock');
+    const lackingPx = neededPx - (pane.current?.clientHeight ?? panePx);
+    if (!dock || lackingPx <= 0 || store.getState().dockPx !== heights.current.set) return;
+    heights.current.set = Math.ceil(dock.getBoundingClientRect().height + lackingPx);
+    store.setState({ dockPx: heights.current.set });
+  }, [store, pane, neededPx, panePx]);
+  useEffect(() => {
+    const { current } = heights;
+    return () => {
+      if (store.getState().dockPx === current.set) store.setState({ dockPx: current.own });
+    };
+  }, [store]);
+}
+
+/** While the run plays, a wide flow scrolls along with it. */
+function usePlayheadInView(pane: RefObject<HTMLElement | null>, x: number): void {
+  const isPlaying = useUi((state) => state.playing);
+  useEffect(() => {
+    const { current } = pane;
+    if (current === null || !isPlaying) return;
+    if (x < current.scrollLeft + NAMES_PX || x > current.scrollLeft + current.clientWidth)
+      current.scrollTo({ left: x - current.clientWidth / 2 });
+  }, [pane, x, isPlaying]);
+}

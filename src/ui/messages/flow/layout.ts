@@ -1,0 +1,137 @@
+import type { FlightFamily } from '../../../model/frame.ts';
+import type { SimTime } from '../../../model/time.ts';
+import { clamp, rect } from '../../base/geometry.ts';
+import type { Rect, Size } from '../../base/geometry.ts';
+import type { Drawing, Label } from '../../lanes/drawing.ts';
+import type { ToldFlow } from './columns.ts';
+import { DOT_PX, gapsOf, INSET_PX, placeColumns, widthOf } from './place.ts';
+import type { Placed } from './place.ts';
+
+const HEAD_PX = 22;
+const BAR_PX = 14;
+const TEXT_PX = 12;
+/** From one lane to the next. The least has room for a label between two bars. */
+const PITCH_PX = { least: 27, most: 48 };
+const MARGIN_PX = 11;
+
+export interface FlowLayout extends Size {
+  readonly drawing: Drawing;
+  readonly placed: readonly Placed[];
+  /** The column of arrows with its label, as something to click. */
+  boxOf(placed: Placed): Rect;
+  /** The x up to which the drawing shows what has happened by a moment. */
+  edgeAt(at: SimTime): number;
+}
+
+export function leastHeight(lanes: number): number {
+  return HEAD_PX + 2 * MARGIN_PX + Math.max(0, lanes - 1) * PITCH_PX.least;
+}
+
+const labelAt = (words: string, x: number, y: number): Label => ({
+  words,
+  box: rect(x, y - TEXT_PX / 2, widthOf(words), TEXT_PX),
+});
+
+/** Lays a flow out by order. Arrows are upright and a broadcast is one line with several heads, so nothing crosses. */
+export function layoutFlow(
+  told: ToldFlow,
+  room: Size,
+  colourOf: (family: FlightFamily) => string,
+): FlowLayout {
+  const { placed, width } = placeColumns(told, room.w);
+  const gaps = Math.max(1, told.lanes.length - 1);
+  const pitch = clamp((room.h - HEAD_PX - 2 * MARGIN_PX) / gaps, PITCH_PX.least, PITCH_PX.most);
+  const yOf = (lane: number) => HEAD_PX + MARGIN_PX + lane * pitch;
+  const height = yOf(gaps) + MARGIN_PX;
+  const bars = barsOf(placed, yOf, width - 14);
+  // An arrow ends at the edge of a bar.
+  const endOf = (x: number, lane: number, other: number) => {
+    const y = yOf(lane);
+    const isOnBar = bars.some(
+      ({ box }) => box.y < y && y < box.y + box.h && box.x <= x && x <= box.x + box.w,
+    );
+    return { x, y: y + (isOnBar ? (Math.sign(other - lane) * BAR_PX) / 2 : 0) };
+  };
+  const arrows = placed.flatMap(({ column, x, gap }) =>
+    column.is === 'arrows'
+      ? column.arrows.map(({ from, to, message }, i) => ({
+          from: endOf(x, from, to),
+          to: endOf(x, to, from),
+          text: i === 0 ? labelAt(column.words, x + INSET_PX.label, yOf(gap + 0.5)) : null,
+          look: message.fate,
+          colour: colourOf(message.family),
+        }))
+      : [],
+  );
+  const shades = placed.flatMap(({ column, x, w }) => {
+    if (column.is !== 'wait') return [];
+    const texts = column.lines
+      .slice(0, gaps)
+      .map((line, i) => labelAt(line, x + (w - widthOf(line)) / 2, yOf(i + 0.5)));
+    return { box: rect(x, HEAD_PX + 1, w, height - HEAD_PX - 2), look: 'wait', texts };
+  });
+  const lanes = told.lanes.map(({ name }, i) => ({
+    name,
+    box: rect(0, yOf(i - 0.5), width, pitch),
+    hasLine: true,
+  }));
+  return {
+    w: width,
+    h: height,
+    placed,
+    drawing: { dotPx: DOT_PX, lanes, shades, bars, arrows, ...stepsOf(placed, yOf) },
+    boxOf({ column, x }) {
+      const [top = 0, ...rest] = gapsOf(column);
+      return rect(x - 5, yOf(top), 11, (1 + rest.length) * pitch);
+    },
+    edgeAt: (at) => (placed.find(({ column }) => column.at > at)?.x ?? Infinity) - DOT_PX - 1,
+  };
+}
+
+function stepsOf(
+  placed: readonly Placed[],
+  yOf: (lane: number) => number,
+): Pick<Drawing, 'guides' | 'marks'> {
+  const steps = placed.flatMap(({ column, x }) => (column.is === 'step' ? { ...column, x } : []));
+  const marks = steps.flatMap(({ at, lane, words, number, x }) => {
+    const markAt = (y: number, said: string) => {
+      const text = labelAt(said, x + INSET_PX.bar, y);
+      return { box: text.box, dot: { x, y }, text, number, look: at === Infinity ? 'expected' : 'reached' };
+    };
+    return [markAt(HEAD_PX / 2, words), ...(lane === null ? [] : [markAt(yOf(lane), '')])];
+  });
+  const guides = steps.flatMap(({ lane, x }) =>
+    lane === null ? [] : { x, ys: [HEAD_PX / 2, yOf(lane)] as const, isStep: true },
+  );
+  return { guides, marks };
+}
+
+function barsOf(placed: readonly Placed[], yOf: (lane: number) => number, right: number): Drawing['bars'] {
+  return placed.flatMap(({ column, x }, i) => {
+    if (column.is !== 'role' || column.words === '') return [];
+    const { lane, words, look } = column;
+    const later = placed.slice(i + 1);
+    const next = later.find((each) => each.column.is === 'role' && each.column.lane === lane);
+    const end = next?.x ?? right;
+    const crosses = ({ column: other }: Placed) =>
+      other.is === 'step'
+        ? other.lane === lane
+        : [lane - 1, lane].every((gap) => gapsOf(other).includes(gap));
+    // Its words take the first stretch that no arrow or step crosses.
+    const cuts = [
+      x,
+      ...later.filter((each) => each.x > x && each.x < end && crosses(each)).map((each) => each.x),
+      end,
+    ];
+    const start =
+      cuts.find((cut, j) => (cuts[j + 1] ?? 0) - cut > widthOf(words) + INSET_PX.bar + DOT_PX) ?? x;
+    const box = rect(x, yOf(lane) - BAR_PX / 2, end - x, BAR_PX);
+    return {
+      box,
+      look,
+      text: labelAt(words, start + INSET_PX.bar, yOf(lane)),
+      isInside: true,
+      goesOn: next === undefined,
+    };
+  });
+}

@@ -1,0 +1,29 @@
+import { labelOf } from '../labels.ts';
+import type { Column, ToldFlow } from './columns.ts';
+
+/** Mermaid reads these as syntax or as HTML, so they become its character references. A title may hold a visitor's key. */
+function escaped(text: string): string {
+  return text.replaceAll(/[#;%<>&`$\p{Cc}\u2028\u2029]/gu, (sign) => `#${sign.codePointAt(0)};`);
+}
+
+/** The steps that have been found and their messages, as a Mermaid sequence diagram. */
+export function mermaidOf({ title, lanes, columns }: ToldFlow): string {
+  const ids = lanes.map(({ id }) => id.replaceAll(/\W/g, '_'));
+  const everyLane = [...new Set([ids[0], ids.at(-1)])].join();
+  const linesOf = (column: Column): string[] => {
+    if (column.is === 'role' || column.at === Infinity) return [];
+    if (column.is === 'wait') return [`Note over ${everyLane}: ${escaped(column.lines.join(', '))}`];
+    if (column.is === 'step')
+      return [`Note over ${ids[column.lane ?? -1] ?? everyLane}: ${column.number}. ${escaped(column.words)}`];
+    return column.arrows.map(({ from, to, message: { content, count, fate } }) => {
+      const arrow = { arrives: '->>', lost: '--x', waits: '-->' }[fate];
+      return `${ids[from]}${arrow}${ids[to]}: ${escaped(labelOf(content))}${count > 1 ? ` ×${count}` : ''}`;
+    });
+  };
+  const lines = [
+    ...lanes.map(({ name }, i) => `participant ${ids[i]} as ${escaped(name)}`),
+    `Note over ${everyLane}: ${escaped(title)}`,
+    ...columns.flatMap(linesOf),
+  ];
+  return `sequenceDiagram\n${lines.map((line) => `  ${line}\n`).join('')}`;
+}

@@ -1,0 +1,109 @@
+import { textWidth } from '../../base/text-width.ts';
+import { NAMES_PX } from '../../lanes/drawing.ts';
+import type { Column, ToldFlow } from './columns.ts';
+
+export const FONT = { px: 11.5, weight: 600 };
+export const DOT_PX = 8;
+/** From an arrow to its label, and from the start of a bar to its words. */
+export const INSET_PX = { label: 7, bar: 12 };
+/** The most that columns move apart to fill the width. */
+const AIR_PX = 48;
+
+export const widthOf = (words: string) => textWidth(words, FONT);
+
+/** A column with its place. An arrow's label stands in the gap below the lane `gap`. */
+export interface Placed {
+  readonly column: Column;
+  readonly x: number;
+  readonly w: number;
+  readonly gap: number;
+}
+
+/** Places the columns from left to right, as far apart as `width` allows. The result is wider if their labels need that. */
+export function placeColumns(told: ToldFlow, width: number): { placed: Placed[]; width: number } {
+  for (let air = AIR_PX; ; air--) {
+    const row = new Row(told, air);
+    if (row.right <= width || air === 0)
+      return { placed: row.placed, width: Math.max(width, Math.ceil(row.right)) };
+  }
+}
+
+/** The gaps between lanes that a column's arrows cross. */
+export function gapsOf(column: Column): number[] {
+  if (column.is !== 'arrows') return [];
+  const ends = column.arrows.flatMap(({ from, to }) => [from, to]);
+  const top = Math.min(...ends);
+  return Array.from({ length: Math.max(...ends) - top }, (_, i) => top + i);
+}
+
+/** Words take room to the right of their column, and whatever would cross them has to wait. */
+class Row {
+  readonly placed: Placed[] = [];
+  private x = NAMES_PX;
+  /** Where the steps' line, each lane, and the gap below each lane are free again. */
+  private headFree = 0;
+  private readonly laneFree = new Map<number | null, number>();
+  private readonly gapFree = new Map<number, number>();
+
+  constructor(
+    private readonly told: ToldFlow,
+    private readonly air: number,
+  ) {
+    for (const [i, column] of told.columns.entries())
+      this.placed.push({ column, w: 0, gap: 0, ...this.place(column, i) });
+  }
+
+  get right(): number {
+    return Math.max(this.x + 16, this.headFree, ...this.laneFree.values(), ...this.gapFree.values()) + 12;
+  }
+
+  private place(column: Column, i: number): Partial<Placed> & { x: number } {
+    const { air } = this;
+    switch (column.is) {
+      case 'wait': {
+        const x = Math.max(this.x + 12, ...this.gapFree.values());
+        const w = Math.max(...column.lines.map(widthOf)) + 10 + air;
+        this.x = x + w;
+        return { x, w };
+      }
+      case 'step': {
+        const x = Math.max(this.x + 14 + air / 2, this.headFree, this.laneFree.get(column.lane) ?? 0);
+        this.headFree = x + INSET_PX.bar + widthOf(column.words) + 2 * DOT_PX;
+        this.x = x + 4;
+        return { x };
+      }
+      case 'role':
+        return { x: this.placeRole(column) };
+      case 'arrows': {
+        const gaps = gapsOf(column);
+        const x = Math.max(this.x + 11 + air, ...gaps.map((gap) => (this.gapFree.get(gap) ?? 0) + air / 2));
+        const gap = this.quietest(gaps, i, column.arrows[0]?.to ?? 0);
+        this.gapFree.set(gap, x + INSET_PX.label + widthOf(column.words) + 7);
+        this.x = x;
+        return { x, gap };
+      }
+    }
+  }
+
+  /** A role begins at the step that brings it. */
+  private placeRole({ at, lane, words }: Column & { is: 'role' }): number {
+    const step = this.placed.findLast(({ column }) => column.is === 'step' && column.at === at);
+    const start = at < this.told.from ? NAMES_PX : (step?.x ?? this.x + 4);
+    const x = Math.max(start, this.laneFree.get(lane) ?? 0);
+    this.laneFree.set(lane, words === '' ? x : x + INSET_PX.bar + widthOf(words) + DOT_PX + 4);
+    this.x = Math.max(this.x, x);
+    return x;
+  }
+
+  /** Of the gaps, the one that the next arrows leave free for longest; among equals, the one nearest to the receiver. */
+  private quietest(gaps: readonly number[], i: number, receiver: number): number {
+    const next = this.told.columns
+      .slice(i + 1)
+      .filter(({ is }) => is === 'arrows')
+      .slice(0, 3)
+      .map(gapsOf);
+    const freeFor = (gap: number) => [...next, [gap]].findIndex((crossed) => crossed.includes(gap));
+    const distance = (gap: number) => Math.abs(gap + 0.5 - receiver);
+    return gaps.toSorted((a, b) => freeFor(b) - freeFor(a) || distance(a) - distance(b))[0] ?? 0;
+  }
+}

@@ -1,0 +1,52 @@
+import { clusterOf, type RegionId } from '../../model/ids.ts';
+import type { SpaceTime } from '../../model/spacetime.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EngineCalls } from '../../worker/protocol.ts';
+import { messageOf, regionOf } from '../base/refs.ts';
+import type { UiState } from './store.ts';
+import { narrowedTo } from './tools.ts';
+
+/** How much time the diagram of all messages can show. The longest is above a heartbeat interval on production timers. */
+export const SPANS_US: readonly SimTime[] = [
+  2_000, 5_000, 10_000, 20_000, 60_000, 150_000, 400_000, 1_000_000, 2_500_000,
+];
+/** Unless the visitor chooses, it shows at least this much: paused, and while the run plays. */
+const LEAST_US = { paused: 10_000, playing: 60_000 };
+/** The share of the diagram that lies after the playhead. */
+const AHEAD = 0.1;
+
+/** The piece of the run that the diagram of all messages draws: the chart's range, or else one that holds the playhead. */
+export async function askDiagram(engine: Pick<EngineCalls, 'spaceTime'>, state: UiState): Promise<SpaceTime> {
+  const { diagram, cursor, playing, range } = state;
+  const region = regionOf(narrowedTo(state)) ?? 0;
+  if (range !== null) return engine.spaceTime(range.from, range.to, region);
+  const around = (spanUs: SimTime) => {
+    const from = Math.max(0, Math.floor(cursor - spanUs * (1 - AHEAD)));
+    return engine.spaceTime(from, from + spanUs, region);
+  };
+  if (diagram.spanUs !== null || playing) return around(diagram.spanUs ?? LEAST_US.playing);
+  let piece = await around(LEAST_US.paused);
+  for (const spanUs of SPANS_US.filter((us) => us > LEAST_US.paused)) {
+    if (piece.cut || hasExchange(piece, region, state)) break;
+    piece = await around(spanUs);
+  }
+  return piece;
+}
+
+/** Whether the piece has the message that the visitor went to, or the whole of a Raft message between upstream stores. */
+function hasExchange(
+  { from, items, pending }: SpaceTime,
+  region: RegionId,
+  { cursor, selection }: UiState,
+): boolean {
+  return [...items.flatMap(({ message }) => message ?? []), ...pending].some((message) => {
+    if (message.seq === messageOf(selection) || message.dueAt === cursor) return true;
+    const isRaft = message.family === 'raft' && clusterOf(message.from) === 'upstream';
+    return (
+      isRaft &&
+      (region === 0 || message.region === region) &&
+      message.sentAt >= from &&
+      message.dueAt <= cursor
+    );
+  });
+}

@@ -1,0 +1,135 @@
+import type { MessageFact } from '../../../model/flow.ts';
+
+type Labels = Readonly<Record<string, string>>;
+
+/** What a message carries, by `MessageContent.what`. `{}` stands for what it is about. Any other message is called by its kind. */
+const labels: Labels = {
+  MsgApp: 'append: {}',
+  MsgBroadcast: 'relay: {}',
+  MsgAppResp: 'ack',
+  MsgBroadcastResp: 'ack',
+  MsgPreVote: 'pre-vote?',
+  MsgVote: 'vote?',
+  MsgSnap: 'snapshot',
+  MsgTimeoutNow: 'campaign now',
+  MsgTransferLeader: 'take over?',
+  MsgHeartbeat: 'heartbeat',
+  MsgHeartbeatResp: 'reply',
+  MsgReadIndex: 'read index?',
+  MsgReadIndexResp: 'read index',
+  MsgProp: 'proposal',
+  commit: 'commit',
+  yes: 'yes',
+  no: 'no',
+  refused: 'refused',
+  error: '{}',
+  'raft.pre-transfer': 'ready?',
+  'raft.pre-transfer-response': 'ready',
+  order: '{}',
+  ids: 'Region {}',
+  'pd.ask-split': 'new ids?',
+  'pd.report-split': 'split done',
+  'pd.region-heartbeat': 'I lead',
+  'pd.store-heartbeat': 'store report',
+  'pd.tso-request': 'timestamps?',
+  'pd.tso-response': 'timestamps',
+  'pd.scan-regions': 'routes?',
+  'pd.scan-regions-response': 'routes',
+  'raw.write': 'write',
+  'raw.write-response': 'ok',
+  'raw.get': 'read',
+  'raw.get-response': 'value',
+  'kv.get': 'read',
+  'kv.get-response': 'value',
+  'kv.prewrite': 'prewrite',
+  'kv.prewrite-response': 'locked',
+  'kv.commit': 'commit',
+  'kv.commit-response': 'committed',
+  'kv.pessimistic-lock': 'lock',
+  'kv.pessimistic-lock-response': 'locked',
+  'cdc.register': 'subscribe',
+  'cdc.deregister': 'unsubscribe',
+  rows: 'row',
+  initialized: 'rows, initialized',
+  'cdc.resolved': 'resolved ts',
+  'cdc.check-leader': 'still leader?',
+  'cdc.check-leader-response': 'yes',
+  'save-checkpoint': 'save checkpoint',
+  'etcd.txn': 'write to etcd',
+  'etcd.txn-response': 'saved',
+  'etcd.keep-alive': 'renew lease',
+  'etcd.keep-alive-response': 'renewed',
+  'etcd.watch-events': 'etcd changed',
+  gone: '{} is gone',
+  here: '{} is here',
+  'ticdc.heartbeat': 'your spans?',
+  'ticdc.heartbeat-response': 'my spans',
+  'prepare-span': 'prepare span',
+  'run-span': 'run span',
+  'stop-span': 'stop span',
+  span: 'span {}',
+};
+
+/** What messages are about: entries, PD's orders, and the states of a span. Anything else keeps its own name. */
+const subjects: Labels = {
+  txn: 'transaction',
+  Absent: 'absent',
+  Preparing: 'preparing',
+  Prepared: 'prepared',
+  Replicating: 'runs',
+  Stopping: 'stopping',
+  Stopped: 'stopped',
+};
+
+/** By a timer's kind, or its end. Any other timer is called by its kind. */
+const timers: Labels = {
+  'kv-retry': 'retry timer',
+  wake: 'backoff',
+  tick: 'Raft tick',
+  'etcd.tick': 'etcd tick',
+  'min-ts': 'resolved ts tick',
+};
+
+const facts: Readonly<Record<MessageFact, string>> = {
+  region: 'Region',
+  term: 'term',
+  index: 'index',
+  commit: 'commit',
+  ts: 'ts',
+  key: 'key',
+};
+
+const spans = (count: number) => (count === 1 ? 'a span' : `${count} spans`);
+
+/** The labels of messages, and the flow of an action. */
+export const messagesEn = {
+  labels,
+  subjects,
+  timers,
+  facts,
+  comma: ', ',
+  lanes: { pd: 'PD', etcd: 'etcd', downstream: 'Downstream' },
+  roles: {
+    down: 'down',
+    paused: 'frozen',
+    owner: 'owner',
+    leads: (regions: readonly number[]) =>
+      `leads ${regions.length > 1 ? 'Regions' : 'Region'} ${regions.join(', ')}`,
+    campaigns: (regions: readonly number[]) => `candidate for ${regions.join(', ')}`,
+    prepares: (count: number) => `prepares ${spans(count)}`,
+    takesOver: (count: number) => `takes over ${spans(count)}`,
+    runs: (count: number) => `runs ${spans(count)}`,
+  },
+  flow: {
+    label: 'Sequence diagram of the last action',
+    shows: 'Which messages are shown',
+    count: (drawn: number, sent: string) => `${drawn} of ${sent} messages`,
+    none: 'This action has no flow of its own.',
+    copy: 'Copy as Mermaid',
+    copied: 'Copied as Mermaid',
+    notCopied: 'The browser does not allow copying, so it is saved as a file.',
+    save: 'Save as SVG',
+  },
+};
+
+export type MessageWords = typeof messagesEn;

@@ -1,0 +1,50 @@
+import { must } from '../../src/base/assert.ts';
+import type { EngineCore } from '../../src/engine/core.ts';
+import { flowOf, recordedUntil, Recorder } from '../../src/engine/flow/index.ts';
+import { click } from '../../src/engine/free-play.ts';
+import type { Action } from '../../src/model/command.ts';
+import type { SimTime } from '../../src/model/time.ts';
+import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { designOf } from '../../src/scenario/library/design-of.ts';
+import { tellAction } from '../../src/ui/messages/flow/action.ts';
+import { tellFlow } from '../../src/ui/messages/flow/columns.ts';
+import { episodeAt, episodesOf } from '../../src/ui/narration/episode.ts';
+import { ownWriteAt } from '../../src/ui/narration/write-steps.ts';
+import { engineOf } from '../figures/moment.ts';
+
+/** Clicks in a story at a moment, and plays on for `forUs`. */
+export function acted(
+  story: ScenarioDoc,
+  at: SimTime,
+  choose: (engine: EngineCore) => readonly Action[],
+  forUs: number,
+) {
+  const engine = engineOf(story);
+  engine.advance(at, Infinity, true);
+  for (const action of choose(engine)) click(engine, action, { keeps: 'nothing', continues: 'always' });
+  engine.advance(at + forUs, Infinity, true);
+  return engine;
+}
+
+/** What Messages has of the last action before the playhead, without a page or a worker. Null if its sentence has no steps. */
+export function flowAt(engine: EngineCore, story: ScenarioDoc) {
+  const { doc: scenario, at: now } = engine;
+  const episodes = episodesOf(story, scenario, scenario.commands, 0);
+  const episode = must(episodeAt(episodes, now), 'an episode');
+  const write = ownWriteAt(episodes, now);
+  const follower = write && engine.followCommand(write);
+  while (follower?.advance(now, 10_000) === false);
+  const experiment = engine.experiment(episode.spec);
+  // Past its close it would only run further pairs, on which no step depends.
+  while (!experiment.advance(now, 1_000) && experiment.view(now).closedAt === null);
+  const moment = { frame: engine.frame(), now, marks: engine.marks(), design: designOf(scenario) };
+  const action = tellAction(episode, experiment.view(now), {
+    ...moment,
+    ownWrite: follower?.followed ?? null,
+  });
+  if (action === null) return null;
+  const recorder = new Recorder(engine.copyAt(action.spec.from - 1));
+  while (!recorder.advance(recordedUntil(action.spec), 10_000));
+  const flow = flowOf(action.spec, recorder.recording);
+  return { action, flow, told: tellFlow(action, flow) };
+}
