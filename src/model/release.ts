@@ -1,5 +1,5 @@
 /** As in package.json. The guide for contributors says how to make a release. */
-export const VERSION = '0.7.0';
+export const VERSION = '0.8.0';
 
 /** The digest of the stories' recorded runs. `engine/golden/release.test.ts` prints the new one when they change. */
 export const GOLDEN_DIGEST = '1a6b67ba';
