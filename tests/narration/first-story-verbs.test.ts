@@ -52,10 +52,12 @@ test.each([
       .map(({ latencyUs }) => latencyUs)
       .sort((a, b) => a - b);
     const medianUs = must(usual[usual.length >> 1], 'a write');
+    // Each try is replayed three times from the keyframe before it, so the tries follow one closely.
+    const from = engine.keyframeAt;
     const spikes = { split: 0, merge: 0, move: 0 };
     for (let i = 0; i < 10; i++)
       for (const verb of ['split', 'merge', 'move'] as const) {
-        const at = 2 * S + (i + 1) * 27_300;
+        const at = from + (i + 1) * 27_300;
         engine.rewrite([]);
         engine.seek(at);
         const { id: region, leader } = must(engine.frame().regions[i % 6], 'a Region');
