@@ -7,7 +7,7 @@ import { engineOf, loadedUntil, storyOf } from './testing.ts';
 const MS = 1_000;
 const S = 1_000 * MS;
 /** When the fault of each row begins; the cluster is calm by then. */
-const FAULT = S;
+const FAULT = 600 * MS;
 
 /** A story without its script. Its load outlasts the last repair, and the replicas then have time to catch up. */
 function briefly(id: string): ScenarioDoc {

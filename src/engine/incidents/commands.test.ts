@@ -9,21 +9,33 @@ const CLUSTER = {
   tables: [{ name: 'journal' }],
   changefeeds: [{ id: 'cf-1', startKey: 't1_r0', sink: 'mysql://root@mysql-1:3306/' }],
 };
-const WORKLOAD = [
-  { kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', endAtUs: '40s' },
-  { kind: 'journal', id: 'journal', threads: 1, rows: 12, thinkUs: '500ms', reloadUs: '2s', endAtUs: '40s' },
+const loadUntil = (s: number) => [
+  { kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', endAtUs: `${s}s` },
+  {
+    kind: 'journal',
+    id: 'journal',
+    threads: 1,
+    rows: 12,
+    thinkUs: '500ms',
+    reloadUs: '2s',
+    endAtUs: `${s}s`,
+  },
 ];
 const PAUSE = 'pauseChangefeed changefeed=cf-1';
 const RESUME = 'resumeChangefeed changefeed=cf-1';
 const OTHER = 'sink=mysql://root@mysql-2:3306/';
 
-/** Two tables into MySQL on production timers. `capture-a` is the owner. */
-function play(...script: readonly string[]) {
-  const run = replay({ seconds: 60, realClocks: true, cluster: CLUSTER, workload: WORKLOAD, script });
+/** Two tables into MySQL on production timers. `capture-a` is the owner. The load ends 20 s before the run. */
+function playFor(seconds: number, script: readonly string[]) {
+  const workload = loadUntil(seconds - 20);
+  const run = replay({ seconds, realClocks: true, cluster: CLUSTER, workload, script });
   expect(run.engine.violations).toEqual([]);
   const states = run.report.outcome.delivery.map(({ id, state }) => `${id} ${state}`);
   return { ...run, states };
 }
+
+const play = (...script: readonly string[]) => playFor(60, script);
+const briefly = (...script: readonly string[]) => playFor(30, script);
 
 describe('an order outlasts its owner', () => {
   test('ticdc#1443: a pause while the owner changes', () => {
@@ -78,10 +90,10 @@ describe('an order outlasts its owner', () => {
   });
 
   test('without any owner the report names each order, and the run is not at rest', () => {
-    const { report } = play('45s kill process=etcd-1', `46s ${PAUSE}`, `47s ${RESUME}`);
+    const { report } = briefly('15s kill process=etcd-1', `16s ${PAUSE}`, `17s ${RESUME}`);
     expect(report.warnings.filter((each) => each.includes('not carried out'))).toEqual([
-      `at=46s ${PAUSE} was not carried out yet: the captures have no owner`,
-      `at=47s ${RESUME} was not carried out yet: the captures have no owner`,
+      `at=16s ${PAUSE} was not carried out yet: the captures have no owner`,
+      `at=17s ${RESUME} was not carried out yet: the captures have no owner`,
     ]);
     expect(report.outcome.atRest).toBe(false);
   });
@@ -95,7 +107,7 @@ describe('an order outlasts its owner', () => {
   });
 
   test('a paused changefeed has no span to move', () => {
-    const { engine } = play(`10s ${PAUSE}`);
+    const { engine } = briefly(`10s ${PAUSE}`);
     const refusal = engine.impossible({ do: 'moveSpan', changefeed: 'cf-1', key: 't1_r0', to: 'capture-b' });
     expect(told(refusal)).toBe('cf-1 has no spans while it is stopped');
   });
@@ -158,7 +170,7 @@ describe('tiflow#6042: a drained capture stays drained', () => {
   });
 
   test('the owner is refused, and a document that drains it runs with a warning', () => {
-    const { engine, report } = play('15s drainCapture process=capture-a');
+    const { engine, report } = briefly('15s drainCapture process=capture-a');
     const why = 'TiCDC cannot drain the owner: let capture-a resign first';
     expect(told(engine.impossible({ do: 'drainCapture', process: 'capture-a' }))).toBe(why);
     expect(report.warnings).toEqual([
@@ -186,7 +198,7 @@ test('an order that is open in a keyframe goes on after a seek', () => {
 });
 
 describe('tiflow#2766: a schema change that is skipped is damage', () => {
-  const SKIP = `50s ${RESUME} overwriteCheckpointTs=now`;
+  const SKIP = `20s ${RESUME} overwriteCheckpointTs=now`;
   const FEE = 'table=journal column=fee';
 
   test.each([
@@ -199,7 +211,7 @@ describe('tiflow#2766: a schema change that is skipped is damage', () => {
       undefined,
     ],
   ])('%s', (changes, named, wrongTables) => {
-    const { report } = play(`45s ${PAUSE}`, ...changes.map((line) => `46s ${line}`), SKIP);
+    const { report } = briefly(`15s ${PAUSE}`, ...changes.map((line) => `16s ${line}`), SKIP);
     expect(report.damage).toMatchObject([
       { cause: `at=${SKIP}`, size: changes.length, words: expect.stringContaining(`(${named})`) },
     ]);
@@ -208,10 +220,10 @@ describe('tiflow#2766: a schema change that is skipped is damage', () => {
   });
 
   test('also between a changefeed and its successor, and after that is removed too', () => {
-    const create = '50s createChangefeed changefeed=cf-2 startKey=t1_r0 sink=mysql://root@mysql-1:3306/';
-    const { report } = play(
-      ...['45s removeChangefeed changefeed=cf-1', '46s ddl op=truncateTable table=journal', create],
-      '58s removeChangefeed changefeed=cf-2',
+    const create = '20s createChangefeed changefeed=cf-2 startKey=t1_r0 sink=mysql://root@mysql-1:3306/';
+    const { report } = briefly(
+      ...['15s removeChangefeed changefeed=cf-1', '16s ddl op=truncateTable table=journal', create],
+      '28s removeChangefeed changefeed=cf-2',
     );
     expect(report.damage).toMatchObject([{ cause: `at=${create}`, size: 1 }]);
   });
@@ -219,10 +231,10 @@ describe('tiflow#2766: a schema change that is skipped is damage', () => {
   test('also while a filter left its table out, but not before the table first joined', () => {
     const filtered = (second: number, rules: string) =>
       [PAUSE, `updateChangefeed changefeed=cf-1 filter=${rules}`, RESUME].map((line) => `${second}s ${line}`);
-    const { report } = play(
-      ...filtered(45, 'bank.accounts'),
-      `47s ddl op=addColumn ${FEE} default=0`,
-      ...filtered(52, 'bank.*'),
+    const { report } = briefly(
+      ...filtered(15, 'bank.accounts'),
+      `17s ddl op=addColumn ${FEE} default=0`,
+      ...filtered(22, 'bank.*'),
     );
     expect(report.outcome.delivery[0]?.wrongTables).toEqual(['bank.journal']);
 
@@ -232,9 +244,9 @@ describe('tiflow#2766: a schema change that is skipped is damage', () => {
   });
 
   test('until an operator goes back before it', () => {
-    const { report } = play(
-      ...[`45s ${PAUSE}`, '46s ddl op=truncateTable table=journal', SKIP],
-      ...[`52s ${PAUSE}`, `53s ${RESUME} overwriteCheckpointTs=45s`],
+    const { report } = briefly(
+      ...[`15s ${PAUSE}`, '16s ddl op=truncateTable table=journal', SKIP],
+      ...[`22s ${PAUSE}`, `23s ${RESUME} overwriteCheckpointTs=15s`],
     );
     expect(report.damage).toEqual([]);
   });
@@ -245,8 +257,8 @@ describe('tiflow#2766: a schema change that is skipped is damage', () => {
       recovery: { az: 'az-3', stores: 3 },
       changefeeds: [{ id: 'cf-1', startKey: 't1_r0' }],
     };
-    const script = [`45s ${PAUSE}`, `46s ddl op=addColumn ${FEE} default=0`, SKIP];
-    const { report } = replay({ seconds: 60, realClocks: true, cluster, workload: WORKLOAD, script });
+    const script = [`15s ${PAUSE}`, `16s ddl op=addColumn ${FEE} default=0`, SKIP];
+    const { report } = replay({ seconds: 30, realClocks: true, cluster, workload: loadUntil(10), script });
     expect(report.downstream).toMatchObject({ equal: false, stale: 0, wrongTables: ['bank.journal'] });
   });
 });

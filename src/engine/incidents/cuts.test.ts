@@ -38,7 +38,7 @@ test.each(partOf(SHORT_CUTS, 5))(
 );
 
 test.each([4_500, 7_300, 30_000])('writes resume within 2 s after a cut of %i ms', (ms) => {
-  const { first } = played(45, ...cut(5_000, 5_000 + ms, 'cut-link from=client-1 to=store-1'));
+  const { first } = played(10 + ms / 1_000, ...cut(5_000, 5_000 + ms, 'cut-link from=client-1 to=store-1'));
   expect(first('net.connection-lost').s).toBeCloseTo(8, 0);
   expect(first('client.acked', 5.1).s - 5 - ms / 1_000).toSatisfy((s: number) => s > 0 && s < 2);
 });
@@ -78,7 +78,7 @@ test.each([
   ['killAz az=az-1', 3],
   ['pause process=store-1', 13],
 ])('after %s, a client loses its connection in %i s', (fault, seconds) => {
-  const { all } = played(20, `5s ${fault}`);
+  const { all } = played(6 + seconds, `5s ${fault}`);
   const lost = all('net.connection-lost').find(({ from, to }) => from === 'client-1' && to === 'store-1');
   expect((lost?.s ?? NaN) - 5 - seconds).toSatisfy((later: number) => later >= 0 && later < 0.4);
 });
@@ -100,7 +100,7 @@ test('a leader that hears its client but cannot answer costs no timeout of a cal
 });
 
 test('a capture gives a handshake 3 s, and a store 5 s', () => {
-  const { all } = played(45, '5s fault id=x fault=partition-az az=az-2');
+  const { all } = played(30, '5s fault id=x fault=partition-az az=az-2');
   const handshakeOf = (from: string, to: string) => {
     const next = (kind: 'net.waiting' | 'net.connection-lost', after: number) =>
       all(kind, after).find((each) => each.from === from && each.to === to)?.s ?? NaN;

@@ -9,11 +9,12 @@ import { replay } from './testing.ts';
 
 const MYSQL = 'mysql://root@mysql-1:3306/';
 const SECOND_CLUSTER = 'tikv://';
+const FILES = 's3://b/csv?protocol=csv&flush-interval=2s';
 const SINKS = [
   MYSQL,
   SECOND_CLUSTER,
   'kafka://kafka-1/t?protocol=canal-json&enable-tidb-extension=true',
-  's3://b/csv?protocol=csv&flush-interval=2s',
+  FILES,
 ];
 const ROWS = { kind: 'journal', id: 'rows', threads: 2, rows: 6, thinkUs: '60ms', endAtUs: '7s' };
 
@@ -24,7 +25,8 @@ function run(
   workload: readonly object[] = [ROWS],
 ) {
   const played = replay({
-    seconds: 22,
+    // Files take longer to drain.
+    seconds: changefeeds.some((each) => 'sink' in each && each.sink === FILES) ? 22 : 12,
     cluster: {
       captures: [{ az: 'az-1' }, { az: 'az-2' }],
       recovery: { stores: 1, replicas: 1, az: 'az-3' },
