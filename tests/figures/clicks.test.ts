@@ -18,6 +18,7 @@ import { caveatTitle } from '../../src/ui/state/outcome-words.ts';
 import { labelOfOldest } from '../../src/ui/story/view-age-plots.ts';
 import { say, speak } from '../../src/ui/strings/index.ts';
 import { relayAt } from '../../src/ui/subjects/relay.ts';
+import { tellerOf } from '../narration/teller.ts';
 import { cellsOf } from '../stories/cells.ts';
 import { engineOf, measured, verbClicks } from './moment.ts';
 import { recordsOf } from './recount.ts';
@@ -285,9 +286,10 @@ test('a client that the script has killed does not hide what a click did', () =>
 test('“caught up” waits for a target that lacks a change below the checkpoint', () => {
   const { doc } = runOf(FIRST, 8.4, '7.92s transferLeader region=4 store=3', '8.32s kill process=capture-b');
   const engine = checkedEngineOf(doc);
+  const tell = tellerOf(engine, FIRST);
   const lastStepAt = (at: number) => {
     engine.advance(at);
-    return toldOf(engine, FIRST).steps.at(-1);
+    return tell().steps.at(-1);
   };
   expect(lastStepAt(11_760_000)).toMatchObject({ words: 'caught up', at: null });
   expect(lastStepAt(13_000_000)).toMatchObject({ words: 'caught up', at: expect.any(Number) });

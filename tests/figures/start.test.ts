@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { bare, changed, played } from '../../src/engine/outcome/testing.ts';
-import { storyOf } from '../../src/engine/testing.ts';
+import { lighter, storyOf } from '../../src/engine/testing.ts';
 import { US_PER_MS, US_PER_S } from '../../src/model/time.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { measured } from '../measured.ts';
@@ -23,7 +23,7 @@ describe('the worst lag', () => {
     ['dr-undo', 1.9, []],
     ['sql-sink', 1.5, ['0s fault id=f fault=slow-disk process=store-3 addUs=1ms']],
   ])('of %s leaves out the usual start', (id, startedS, script) => {
-    const scenario = changed(bare(id, 4), script);
+    const scenario = changed(lighter(bare(id, 4), 4), script);
     expect(worstLagMs(scenario)).toBeCloseTo(tracedMs(scenario, startedS), -1);
   });
 
@@ -42,8 +42,9 @@ describe('the worst lag', () => {
 
   test('has the wait until a whole period has followed it', () => {
     // Files are flushed at 3.6 s and 5.6 s.
-    expect(worstLagMs(bare('storage-sink', 4))).toBeGreaterThan(3_500);
-    expect(worstLagMs(bare('storage-sink', 6))).toBeLessThan(2_600);
+    const filesFor = (seconds: number) => lighter(bare('storage-sink', seconds), 10);
+    expect(worstLagMs(filesFor(4))).toBeGreaterThan(3_500);
+    expect(worstLagMs(filesFor(6))).toBeLessThan(2_600);
   });
 });
 

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { Rng } from '../../src/base/rng.ts';
 import { createEngine } from '../../src/engine/index.ts';
+import { lighter, loadedUntil, storyOf } from '../../src/engine/testing.ts';
 import { drawRace } from '../../src/hunt/draw/race.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
@@ -12,22 +13,30 @@ import { canWrite } from '../../src/ui/subjects/spans.ts';
 import { recordsFor } from '../../src/ui/subjects/subject.ts';
 
 /** Each picture is compared with what the engine counts in another way. */
-async function pictured<Is extends Picture['is']>(
+
+/** Gives the picture of one run at any second, in their order. */
+function picturesOf<Is extends Picture['is']>(is: Is, story: string, change: Partial<ScenarioDoc> = {}) {
+  const scenario = { ...must(libraryDoc(story), story), stopOnViolation: false, ...change };
+  const built = createEngine(scenario, { history: true, keptKinds: kindsToKeep(scenario) });
+  if (!built.ok) throw new Error(built.error);
+  const engine = built.value;
+  const subject = subjectFor(scenario);
+  return async (seconds: number) => {
+    engine.advance(seconds * 1e6, Infinity, true);
+    const records = await recordsFor(subject, engine.at, (filter) => Promise.resolve(engine.trace(filter)));
+    const picture = pictureOf(subject, engine.frame(), records);
+    expect(picture.is).toBe(is);
+    return { picture: picture as PictureOf<Is>, engine };
+  };
+}
+
+function pictured<Is extends Picture['is']>(
   is: Is,
   story: string,
   seconds: number,
   change: Partial<ScenarioDoc> = {},
 ) {
-  const scenario = { ...must(libraryDoc(story), story), stopOnViolation: false, ...change };
-  const built = createEngine(scenario, { history: true, keptKinds: kindsToKeep(scenario) });
-  if (!built.ok) throw new Error(built.error);
-  const engine = built.value;
-  engine.advance(seconds * 1e6);
-  const subject = subjectFor(scenario);
-  const records = await recordsFor(subject, engine.at, (filter) => Promise.resolve(engine.trace(filter)));
-  const picture = pictureOf(subject, engine.frame(), records);
-  expect(picture.is).toBe(is);
-  return { picture: picture as PictureOf<Is>, engine };
+  return picturesOf(is, story, change)(seconds);
 }
 
 test('a new leader jumps out of the past, and without its rule it stays there', async () => {
@@ -48,7 +57,7 @@ test('a new leader jumps out of the past, and without its rule it stays there', 
 });
 
 test('the duplicates in the files are the lines that they have in common', async () => {
-  const { picture, engine } = await pictured('sink', 'storage-sink', 12);
+  const { picture, engine } = await pictured('sink', 'storage-sink', 12, lighter(storyOf('storage-sink'), 5));
   const lines = engine
     .written()
     .filter(({ path }) => path.endsWith('.csv'))
@@ -92,10 +101,9 @@ test('rows pile up before the gate of their own table, and pass it only without 
 });
 
 test('undo is stopped at the gate of a TRUNCATE, and redo goes through it', async () => {
-  const gatesAt = async (seconds: number) =>
-    (await pictured('gate', 'ddl-no-way-back', seconds)).picture.gates;
-  expect(await gatesAt(9)).toMatchObject([{ verb: 'TRUNCATE TABLE', is: 'refused' }]);
-  expect(await gatesAt(13)).toMatchObject([{ is: 'replayed' }]);
+  const at = picturesOf('gate', 'ddl-no-way-back');
+  expect((await at(9)).picture.gates).toMatchObject([{ verb: 'TRUNCATE TABLE', is: 'refused' }]);
+  expect((await at(13)).picture.gates).toMatchObject([{ is: 'replayed' }]);
 });
 
 test('a lock in the job table holds every lane, with no gate', async () => {
@@ -118,7 +126,8 @@ test('the tables of a dead owner keep their columns', async () => {
 });
 
 test('the ribbons that are paid for carry the bill, and keep it when the load has ended', async () => {
-  const { picture, engine } = await pictured('relay', 'fr-three-az-learners', 2);
+  const story = loadedUntil(storyOf('fr-three-az-learners'), 2e6);
+  const { picture, engine } = await pictured('relay', story.id, 2, story);
   const paid = picture.copies.filter(({ isPaid }) => isPaid);
   expect(picture.copies.map(({ from, to }) => `${from}>${to}`).sort()).toEqual([
     '1>2',
@@ -130,7 +139,7 @@ test('the ribbons that are paid for carry the bill, and keep it when the load ha
   expect(paid.map(({ to }) => to).sort((a, b) => a - b)).toEqual([2, 3]);
   const billed = () => engine.frame().links.reduce((sum, { usdPerMonth }) => sum + usdPerMonth, 0);
   expect(picture.usdPerMonth).toBeCloseTo(billed(), 0);
-  engine.advance(8e6);
+  engine.advance(5e6, Infinity, true);
   expect(engine.frame().replication?.usdPerMonth).toBeGreaterThan(10 * billed());
 });
 
@@ -163,21 +172,23 @@ test('a race shows its Regions, whichever way of replication the hunt drew for i
 });
 
 test('a zombie’s rows are shown as fenced, and only where the target has a fence', async () => {
-  const fenced = async (seconds: number, change = {}) =>
-    (await pictured('spans', 'zombie-writer', seconds, change)).picture.columns[0]?.fenced;
+  const withFence = picturesOf('spans', 'zombie-writer');
+  const without = picturesOf('spans', 'zombie-writer', { rules: { off: [] } });
+  const fenced = async (seconds: number, at = withFence) => (await at(seconds)).picture.columns[0]?.fenced;
   expect(await fenced(8.51)).toBeUndefined();
   // Capture A resumes with four batches.
   expect(await fenced(8.6)).toEqual([2 + 6 + 1 + 3, 0]);
-  expect(await fenced(8.6, { rules: { off: [] } })).toBeUndefined();
+  expect(await fenced(8.6, without)).toBeUndefined();
 });
 
 test('a rollback record stands on its key until its next write, and not without its rule', async () => {
-  const marked = async (seconds: number, off: string[] = []) =>
-    (await pictured('accounts', 'late-lock', seconds, { rules: { off } })).picture.rolledBack;
+  const runOf = (...off: string[]) => picturesOf('accounts', 'late-lock', { rules: { off } });
+  const withRule = runOf();
+  const marked = async (seconds: number, at = withRule) => (await at(seconds)).picture.rolledBack;
   expect([await marked(4.3), await marked(4.744), await marked(4.75)]).toEqual([
     undefined,
     ['t1_r0', 't1_r1'],
     undefined,
   ]);
-  expect(await marked(4.6, ['R-TXN-ROLLBACK-RECORD'])).toBeUndefined();
+  expect(await marked(4.6, runOf('R-TXN-ROLLBACK-RECORD'))).toBeUndefined();
 });
