@@ -92,7 +92,7 @@ interface Band extends Common {
   readonly to: SimTime;
 }
 
-interface Dots extends Common {
+interface Dots extends Common, Described {
   readonly is: 'dots';
   readonly samples: readonly Sample[];
   readonly radius: number;

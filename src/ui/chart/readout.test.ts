@@ -37,6 +37,12 @@ test('of two lines the nearer is read, and one without words never', () => {
   expect(readAt(50, 53, RISING, { is: 'curve', colour: '', samples: flat })?.words).toBe('rising 50');
 });
 
+test('dots are read one by one, and nothing between them', () => {
+  const samples = [10, 50].map((at) => ({ at, value: 20 }));
+  const dots: PlotLayer = { is: 'dots', samples, radius: 2, colour: '', describe: ({ at }) => `dot ${at}` };
+  expect([readAt(48, 81, dots)?.words, readAt(30, 80, dots)]).toEqual(['dot 50', null]);
+});
+
 test('a corner that only shapes a line is not read', () => {
   const tooth = curve(
     'tooth',

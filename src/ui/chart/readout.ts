@@ -13,7 +13,7 @@ export interface Readout extends Point {
   readonly words: string;
 }
 
-/** Finds the nearest line within `reachPx` of a point, and reads its nearest measurement. Values between measurements are never made up. */
+/** Finds the nearest line or dot within `reachPx` of a point, and reads its nearest measurement. Values between measurements are never made up. */
 export function readoutAt(
   plots: readonly Plot[],
   axis: TimeAxis,
@@ -24,9 +24,13 @@ export function readoutAt(
   if (plot === undefined) return null;
   const placeOf = ({ at, value }: Sample) => ({ x: xOf(axis, at), y: yOf(plot, value) });
   const lines = plot.layers.flatMap((layer) => {
-    if ((layer.is !== 'line' && layer.is !== 'curve') || layer.describe === undefined) return [];
+    if (!('describe' in layer) || layer.describe === undefined) return [];
     const { describe } = layer;
-    return runsOf(layer.samples, layer.is === 'line' ? layer.bucketUs : Infinity).map((samples) => ({
+    const runs =
+      layer.is === 'dots'
+        ? layer.samples.map((dot) => [dot])
+        : runsOf(layer.samples, layer.is === 'line' ? layer.bucketUs : Infinity);
+    return runs.map((samples) => ({
       samples,
       describe,
       distance: distanceToLine(point, samples.map(placeOf)),

@@ -9,6 +9,7 @@ import { zoneInSentence } from '../base/zone-name.ts';
 import type { Plot, PlotLayer, Sample, TimeAxis, ValueAxis } from '../chart/chart.ts';
 import type { Ease } from '../chart/easing.ts';
 import { yOf } from '../chart/plot.ts';
+import { describeAs } from '../chart/readout.ts';
 import type { Scale } from '../chart/scales.ts';
 import { text } from '../chart/shapes.ts';
 import type { Shape } from '../chart/shapes.ts';
@@ -83,11 +84,13 @@ function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Re
     padding: { top: 0, bottom: Math.min(box.h / 8, 26 * unit) },
     grid: { tickPx: 46, label: (us) => (us === 0 ? '0' : tickMs(us / 1_000)) },
   };
-  const dots = (all: readonly ReadRow[], colour: string): PlotLayer => ({
-    is: 'dots',
-    samples: all.map((read) => ({ at: read.until ?? read.at, value: Math.min(0.99 * topUs, tookUs(read)) })),
-    ...{ radius: Math.max(1.5, 2.1 * unit), colour, opacity: 0.6 },
-  });
+  const dots = (all: readonly ReadRow[], colour: string): PlotLayer => {
+    const taken = all.map((read) => ({ at: read.until ?? read.at, value: tookUs(read) }));
+    // A slow read's dot stays inside the plot, but tells its whole time.
+    const samples = taken.map(({ at, value }) => ({ at, value: Math.min(0.99 * topUs, value) }));
+    const describe = (dot: Sample) => describeAs(say.reads.chart.latency)(taken[samples.indexOf(dot)] ?? dot);
+    return { is: 'dots', samples, describe, radius: Math.max(1.5, 2.1 * unit), colour, opacity: 0.6 };
+  };
   return {
     ...values,
     hasPanel: true,
@@ -251,7 +254,7 @@ function agePlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale,
         base: Infinity,
         colour: colours.waterBottom,
       })),
-      { is: 'curve', samples, colour: colours.deep, width: 1.8 },
+      { is: 'curve', samples, colour: colours.deep, width: 1.8, describe: describeAs(words.chart.behind) },
       ...(askedUs === null
         ? []
         : [

@@ -1,8 +1,9 @@
-import { hasFailed, latencyOf } from '../../model/journal.ts';
+import { hasFailed } from '../../model/journal.ts';
 import type { WriteRow } from '../../model/journal.ts';
 import { formatDuration, formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
+import { endOf } from '../chart/latency.ts';
 import type { Readout } from '../chart/readout.ts';
 import { say } from '../strings/index.ts';
 
@@ -16,7 +17,7 @@ export function writeWords(write: WriteRow, now: SimTime): string {
   const words = say.range.write;
   const letters = [...write.key];
   const key = letters.length > KEY_LETTERS_MAX ? `${letters.slice(0, KEY_LETTERS_MAX).join('')}…` : write.key;
-  const took = [formatDuration(latencyOf(write, now)), words[fateOf(write, now)], `${write.op} ${key}`];
+  const took = [formatDuration(endOf(write, now).value), words[fateOf(write, now)], `${write.op} ${key}`];
   return `${took.filter((part) => part !== '').join(' · ')}\n${words.sent(formatMoment(write.at), write.retries)}`;
 }
 

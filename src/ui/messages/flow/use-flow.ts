@@ -18,8 +18,7 @@ const AHEAD_US = 400_000;
 
 /** `none`: nothing was done yet. `too-little`: the last action has no flow worth drawing. */
 export type FlowState =
-  | { readonly is: 'none' | 'too-little' }
-  | { readonly is: 'pending'; readonly title: string }
+  | { readonly is: 'none' | 'pending' | 'too-little' }
   | { readonly is: 'drawn'; readonly action: ToldAction; readonly flow: Flow; readonly isBehind: boolean };
 
 /** The flow of the last action before the playhead. While a newer one is computed, the former one of that action stays. */
@@ -37,9 +36,9 @@ export function useFlow(): FlowState {
     return flow === 'pending' ? flow : { action: action as ToldAction, flow };
   });
   if (episode === null) return { is: 'none' };
-  if (action === null) return experiment === null ? { is: 'pending', title: '' } : { is: 'too-little' };
+  if (action === null) return { is: experiment === null ? 'pending' : 'too-little' };
   const known = answer?.value.action.spec.from === action.spec.from ? answer : null;
-  if (known === null) return { is: 'pending', title: action.title };
+  if (known === null) return { is: 'pending' };
   const isCurrent = known.question === question;
   const told = isCurrent ? action : known.value.action;
   const { flow } = known.value;
