@@ -53,7 +53,13 @@ const DIALOGS: readonly (readonly [title: string, open: (page: Page) => Promise<
   ['Menu', async (page) => void (await openMenu(page))],
   ['Run until', (page) => page.keyboard.press('u')],
   ['Curves of the chart', (page) => page.getByRole('button', { name: 'Write latency' }).click()],
-  ['Messages to show', (page) => page.getByRole('button', { name: 'Kinds' }).click()],
+  [
+    'Messages to show',
+    async (page) => {
+      await page.evaluate(() => window.raftide.show({ view: 'spacetime' }));
+      await page.getByRole('button', { name: 'Kinds' }).click();
+    },
+  ],
 ];
 
 test.describe.configure({ timeout: 300_000 });

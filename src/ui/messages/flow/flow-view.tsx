@@ -1,5 +1,5 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
-import type { ReactNode, RefObject } from 'react';
+import type { CSSProperties, ReactNode, RefObject } from 'react';
 import type { Flow } from '../../../model/flow.ts';
 import { copyText } from '../../base/clipboard.ts';
 import { saveFile } from '../../base/file.ts';
@@ -102,7 +102,7 @@ function Arrows({ told, layout, edge }: { told: ToldFlow; layout: FlowLayout; ed
   return layout.placed.map((placed, i) => {
     const { column, x } = placed;
     if (column.is !== 'arrows' || x >= edge) return null;
-    const box = layout.boxOf(placed);
+    const { label, line } = layout.targetsOf(placed);
     const [senders, receivers] = [column.arrows.map(({ from }) => from), column.arrows.map(({ to }) => to)];
     const lines = column.arrows.slice(0, 1).flatMap(({ message }) => cardLines(message));
     return (
@@ -110,7 +110,13 @@ function Arrows({ told, layout, edge }: { told: ToldFlow; layout: FlowLayout; ed
         <button
           type="button"
           className="flow-arrow"
-          style={place(box)}
+          style={
+            {
+              ...place(label),
+              '--line-top': `${line.y - label.y}px`,
+              '--line-height': `${line.h}px`,
+            } as CSSProperties
+          }
           aria-label={`${names(senders)} → ${names(receivers)}: ${column.words}`}
           aria-describedby={`${id}${i}`}
           onPointerEnter={() => point(i)}
@@ -127,7 +133,7 @@ function Arrows({ told, layout, edge }: { told: ToldFlow; layout: FlowLayout; ed
         </span>
         {pointed === i && (
           <HoverCard
-            hover={{ point: { x, y: box.y }, title: column.words, lines, seq: -1 }}
+            hover={{ point: { x: x + label.w - 12, y: label.y }, title: column.words, lines, seq: -1 }}
             canvas={layout}
           />
         )}

@@ -13,12 +13,13 @@ const TEXT_PX = 12;
 /** From one lane to the next. The least has room for a label between two bars. */
 const PITCH_PX = { least: 27, most: 48 };
 const MARGIN_PX = 11;
+const TARGET_PX = 24;
 
 export interface FlowLayout extends Size {
   readonly drawing: Drawing;
   readonly placed: readonly Placed[];
-  /** The column of arrows with its label, as something to click. */
-  boxOf(placed: Placed): Rect;
+  /** Where a column of arrows can be clicked: its label, which is large enough for a finger, and its line. */
+  targetsOf(placed: Placed): { readonly label: Rect; readonly line: Rect };
   /** The x up to which the drawing shows what has happened by a moment. */
   edgeAt(at: SimTime): number;
 }
@@ -80,9 +81,13 @@ export function layoutFlow(
     h: height,
     placed,
     drawing: { dotPx: DOT_PX, lanes, shades, bars, arrows, ...stepsOf(placed, yOf) },
-    boxOf({ column, x }) {
+    targetsOf({ column, x, gap }) {
       const [top = 0, ...rest] = gapsOf(column);
-      return rect(x - 5, yOf(top), 11, (1 + rest.length) * pitch);
+      const w = Math.max(TARGET_PX, widthOf(column.is === 'arrows' ? column.words : '') + 12);
+      return {
+        label: rect(x - 5, yOf(gap + 0.5) - TARGET_PX / 2, w, TARGET_PX),
+        line: rect(x - 5, yOf(top), 10, (1 + rest.length) * pitch),
+      };
     },
     edgeAt: (at) => (placed.find(({ column }) => column.at > at)?.x ?? Infinity) - DOT_PX - 1,
   };
