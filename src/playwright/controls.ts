@@ -127,6 +127,12 @@ export class Controls {
     await this.settle();
   }
 
+  /** Selects a verb's target. One that this view does not draw, such as a Region under a board, is selected without a click. */
+  async selectTarget(step: string, ref: EntityRef): Promise<void> {
+    const isHidden = (await this.drawnAs(ref)) === undefined && (await this.raftide.inspect(ref)) !== null;
+    await (isHidden ? this.raftide.select(ref) : this.select(step, ref));
+  }
+
   messages(): Promise<{ readonly ref: EntityRef; readonly name: string }[]> {
     return this.page
       .locator('[data-spot][data-ref^="message:"]')
@@ -260,15 +266,25 @@ export class Controls {
     return answer;
   }
 
-  private async thing(step: string, ref: EntityRef): Promise<Locator> {
+  private drawnRefs(): Promise<string[]> {
+    const things = this.page.locator('[data-ref]:visible');
+    return things.evaluateAll((all) => all.map((each) => each.getAttribute('data-ref') ?? ''));
+  }
+
+  /** The reference under which this view draws a thing; undefined if it does not. */
+  private async drawnAs(ref: EntityRef): Promise<EntityRef | undefined> {
     await this.closeMenu();
     await this.settle();
-    const things = this.page.locator('[data-ref]:visible');
-    const drawn = await things.evaluateAll((all) => all.map((each) => each.getAttribute('data-ref') ?? ''));
-    const name = [ref, ...(await this.standIns(ref))].find((each) => drawn.includes(each));
+    const drawn = await this.drawnRefs();
+    return [ref, ...(await this.standIns(ref))].find((each) => drawn.includes(each));
+  }
+
+  private async thing(step: string, ref: EntityRef): Promise<Locator> {
+    const name = await this.drawnAs(ref);
     if (name !== undefined) return this.page.locator(`[data-ref=${JSON.stringify(name)}]:visible`).first();
     if ((await this.raftide.inspect(ref)) !== null)
       throw new DemoError(`${step}: ${ref} is not drawn in this view, so it cannot be clicked`);
+    const drawn = await this.drawnRefs();
     const hint =
       didYouMean(ref, [...new Set(drawn)]) || ` (a reference looks like ${drawn[0] ?? 'region:3'})`;
     throw new DemoError(`${step}: ${JSON.stringify(ref)} names nothing${hint}`);

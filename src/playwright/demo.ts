@@ -10,35 +10,22 @@ import type { PointLine } from '../model/trade-off.ts';
 import { formatAction } from '../scenario/actions/index.ts';
 import { parseAction, parseActionObject } from '../scenario/actions/parse-action.ts';
 import { libraryList } from '../scenario/library/index.ts';
-import { readAddress, runAddress, scenarioAt, writeAddress } from '../scenario/link/address.ts';
-import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
-import { didYouMean } from '../scenario/nearest.ts';
-import { nameOfPoint, planVary } from '../scenario/trade-off/plan.ts';
-import { parseVary } from '../scenario/trade-off/request.ts';
-import { type Clock, REAL_TIME } from './clock.ts';
-import { Controls } from './controls.ts';
-import type { Offer } from './controls.ts';
-import { DemoError, microseconds, positive, valueOf } from './errors.ts';
-import { Pointer } from './pointer.ts';
-import { startRecording } from './recorder.ts';
-import type { Recording, VideoOptions } from './recorder.ts';
-import { remoteApi } from './remote.ts';
-import type { RemoteApi } from './remote.ts';
-import type { Launched } from './launch.ts';
 import { paramOf, routeOf } from '../scenario/link/route.ts';
-
-/** How long an audience gets for a sentence. */
-const READING_MS = { first: 800, perLetter: 35 };
-const TIMEOUT_LOOK_MS = 100;
+import { didYouMean } from '../scenario/nearest.ts';
+import { nameOfPoint } from '../scenario/trade-off/plan.ts';
+import type { Controls } from './controls.ts';
+import { DemoError, microseconds, positive, valueOf } from './errors.ts';
+import type { Launched } from './launch.ts';
+import { Presenter } from './presenter.ts';
+import type { ActionOptions, Manner } from './presenter.ts';
+import { startRecording } from './recorder.ts';
+import type { VideoOptions } from './recorder.ts';
+import type { RemoteApi } from './remote.ts';
+import { tradeOffLink } from './trade-off-link.ts';
 
 export interface Appearance extends Omit<Showing, 'caption'> {
   /** Of the page, in CSS pixels. */
   readonly size?: { readonly width: number; readonly height: number };
-}
-
-export interface ActionOptions {
-  /** By default the run plays until the page has measured what the action cost. With `false` it stands at the action. */
-  readonly wait?: boolean;
 }
 
 /** Drives one page. Between two steps the run stands still, so a script gives the same run on a fast machine and a slow one. */
@@ -47,22 +34,17 @@ export class Demo {
   /** For what needs no pointer: `await demo.raftide.report()`. */
   readonly raftide: RemoteApi;
   private readonly controls: Controls;
-  private recording: Recording | null = null;
+  private readonly presenter: Presenter;
 
   /** `openDemo` makes it. */
   constructor(
     private readonly launched: Launched,
-    private readonly pace: number,
-    private readonly timeoutMs: number,
+    private readonly manner: Manner,
   ) {
     this.page = launched.page;
-    this.raftide = remoteApi(this.page);
-    const pointer = new Pointer(this.page, () => this.clock, pace, timeoutMs);
-    this.controls = new Controls(this.page, this.raftide, pointer, timeoutMs);
-  }
-
-  private get clock(): Clock {
-    return this.recording?.camera ?? REAL_TIME;
+    this.presenter = new Presenter(this.page, manner);
+    this.raftide = this.presenter.raftide;
+    this.controls = this.presenter.controls;
   }
 
   /* ---- what is shown ------------------------------------------------------------------------------------ */
@@ -88,7 +70,7 @@ export class Demo {
 
   async show({ size, ...wanted }: Appearance): Promise<void> {
     if (size !== undefined) {
-      if (this.recording !== null) throw new DemoError('size: it cannot change during a recording');
+      if (this.presenter.recording !== null) throw new DemoError('size: it cannot change during a recording');
       const [width, height] = [positive('size.width', size.width), positive('size.height', size.height)];
       await this.page.setViewportSize({ width: Math.ceil(width), height: Math.ceil(height) });
     }
@@ -101,25 +83,35 @@ export class Demo {
   async caption(words: string | null): Promise<void> {
     const shown = await this.raftide.show({ caption: words });
     if (!shown.ok) throw new DemoError(shown.error);
-    if (words !== null) await this.read(words);
+    if (words !== null) await this.presenter.read(words);
   }
 
   /** The sentence on the page. */
-  async sentence(): Promise<string> {
-    await this.controls.settle();
-    return this.raftide.sentence();
+  sentence(): Promise<string> {
+    return this.presenter.sentence();
   }
 
   /* ---- acting: each answers with the page's sentence ---------------------------------------------------------- */
 
   /** Without a Region, these three take the one that the button names. */
   split({ region, ...options }: ActionOptions & { readonly region?: number } = {}): Promise<string> {
-    return this.clickVerb('split', 'split', refs('region', region), { do: 'splitRegion', region }, options);
+    return this.presenter.clickVerb(
+      'split',
+      'split',
+      refs('region', region),
+      { do: 'splitRegion', region },
+      options,
+    );
   }
 
-  /** Into its right neighbour; the last Region goes into its left one. */
-  merge({ region, ...options }: ActionOptions & { readonly region?: number } = {}): Promise<string> {
-    return this.clickVerb('merge', 'merge', refs('region', region), { do: 'mergeRegion', region }, options);
+  /** Merges into `target`, by default into the right neighbour. The last Region goes into its left one. */
+  merge({
+    region,
+    target,
+    ...options
+  }: ActionOptions & { readonly region?: number; readonly target?: number } = {}): Promise<string> {
+    const wanted = { do: 'mergeRegion', region, target };
+    return this.presenter.clickVerb('merge', 'merge', refs('region', region), wanted, options);
   }
 
   moveLeader({
@@ -131,12 +123,18 @@ export class Demo {
       region === undefined || store === undefined
         ? [...refs('region', region), ...refs('store', store)]
         : [`peer:${region}@${store}`];
-    return this.clickVerb('moveLeader', 'move', things, { do: 'transferLeader', region, store }, options);
+    return this.presenter.clickVerb(
+      'moveLeader',
+      'move',
+      things,
+      { do: 'transferLeader', region, store },
+      options,
+    );
   }
 
   /** A capture is named like `capture-a`. */
   killCapture({ capture, ...options }: ActionOptions & { readonly capture?: string } = {}): Promise<string> {
-    return this.clickVerb(
+    return this.presenter.clickVerb(
       'killCapture',
       'kill',
       refs('capture', capture),
@@ -156,12 +154,12 @@ export class Demo {
     if (typeof id !== 'string')
       throw new DemoError(`verb: expected an id such as "split", got ${JSON.stringify(id)}`);
     const step = `verb ${id}`;
-    if (typeof second === 'string') return this.clickVerb(step, id, [second], null, options);
+    if (typeof second === 'string') return this.presenter.clickVerb(step, id, [second], null, options);
     if (typeof second !== 'object')
       throw new DemoError(
         `${step}: expected a reference such as "region:3", or options, got ${JSON.stringify(second)}`,
       );
-    return this.clickVerb(step, id, [], null, { ...second, ...options });
+    return this.presenter.clickVerb(step, id, [], null, { ...second, ...options });
   }
 
   /** The Raft messages that the paused stage draws. Each `ref` can be given to `select` and `choose`. */
@@ -174,14 +172,13 @@ export class Demo {
 
   /** Opens the menu of a thing, and clicks the first action that has these words. */
   async choose(ref: EntityRef, words: string | RegExp, options: ActionOptions = {}): Promise<string> {
-    await this.raftide.pause();
-    await this.controls.showEverything();
+    await this.presenter.prepare(options);
     const offers = (await this.controls.menu('choose', ref)).filter(({ action }) => action !== null);
     // The former words come first, so that a program keeps choosing what it chose.
     const offer =
       offers.find((each) => contains(each.formerly ?? each.words, words)) ??
       offers.find((each) => contains(each.words, words));
-    if (offer !== undefined) return this.take('choose', offer, options);
+    if (offer !== undefined) return this.presenter.take('choose', offer, options);
     await this.controls.closeMenu();
     const all = offers.map((each) => each.words).join('; ') || 'no action';
     throw new DemoError(`choose: ${ref} does not offer ${quoted(words)}; it offers: ${all}`);
@@ -200,7 +197,7 @@ export class Demo {
       valueOf('do', await this.raftide.do(parsed));
       return this.sentence();
     }
-    return this.act('do', () => this.controls.typeIntoPalette(formatAction(parsed)), options);
+    return this.presenter.act('do', () => this.controls.typeIntoPalette(formatAction(parsed)), options);
   }
 
   /** Clicks a thing, such as `region:3` or `store:1`. */
@@ -239,7 +236,7 @@ export class Demo {
   async next(): Promise<string> {
     await this.caption(null);
     await this.controls.turn('next');
-    return this.readSentence();
+    return this.presenter.readSentence();
   }
 
   /** Presses Why did it break?, or in a story about a rule Now break it. Returns the headline once the cards are there. */
@@ -262,16 +259,15 @@ export class Demo {
     if (found === undefined)
       throw new DemoError(`${step}: the switches are: ${switches.map((each) => each.words).join('; ')}`);
     if (await found.element.isDisabled()) throw new DemoError(`${step}: it cannot act now`);
-    const camera = this.recording?.camera ?? { isStandingBy: false };
-    camera.isStandingBy = true;
-    try {
-      // A press starts the run, which gets nowhere while the page's clock stands.
-      await this.raftide.stepClock(0);
-      await this.controls.pressSwitch(step, found.element);
-    } finally {
-      camera.isStandingBy = false;
-      if (this.recording === null) await this.raftide.stepClock(null);
-    }
+    await this.presenter.offCamera(async () => {
+      try {
+        // A press starts the run, which gets nowhere while the page's clock stands.
+        await this.raftide.stepClock(0);
+        await this.controls.pressSwitch(step, found.element);
+      } finally {
+        if (this.presenter.recording === null) await this.raftide.stepClock(null);
+      }
+    });
     return this.sentence();
   }
 
@@ -280,7 +276,7 @@ export class Demo {
     // The page may still be looking for the event of the next caption.
     await this.page
       .locator('[data-lesson]:not([data-last-stop])')
-      .waitFor({ timeout: this.timeoutMs, state: 'detached' });
+      .waitFor({ timeout: this.manner.timeoutMs, state: 'detached' });
     return (await this.page.locator('[data-last-stop=false]').count()) === 0;
   }
 
@@ -288,7 +284,7 @@ export class Demo {
   async back(): Promise<string> {
     await this.caption(null);
     await this.controls.turn('back');
-    return this.readSentence();
+    return this.presenter.readSentence();
   }
 
   /* ---- trade-offs: each answers with the page's sentence -- */
@@ -302,14 +298,14 @@ export class Demo {
     await this.raftide.pause();
     await this.open(await tradeOffLink(valueOf('vary', await this.raftide.link()), flags));
     await this.controls.points('vary');
-    return this.readSentence();
+    return this.presenter.readSentence();
   }
 
   /** Clicks a point, such as `'5ms'`, which opens its run on the stage. */
   async point(value: string | number, line: PointLine = 'own'): Promise<string> {
     await this.caption(null);
     await this.controls.clickPoint(nameOfPoint({ line, value: String(value) }));
-    return this.readSentence();
+    return this.presenter.readSentence();
   }
 
   /* ---- time ------------------------------------------------------------------------------------------------- */
@@ -325,12 +321,22 @@ export class Demo {
   /** Plays for a span of simulated time. */
   async play(span: string): Promise<void> {
     const us = microseconds('play', span);
-    await this.playUntil('play', ((await this.raftide.moment()).at + us) / 1e6);
+    await this.presenter.playUntil('play', ((await this.raftide.moment()).at + us) / 1e6);
+  }
+
+  /** Plays up to a moment, such as `'4.5s'`, or to the run's end if that comes first. It always arrives, so it has no timeout. */
+  async playTo(at: string): Promise<void> {
+    const us = microseconds('playTo', at);
+    const now = (await this.raftide.moment()).at;
+    if (us < now)
+      throw new DemoError(`playTo: the run is at ${formatMoment(now)}, after ${at}; seek goes back`);
+    const played = await this.raftide.playUntil(us / 1e6);
+    if (!played.ok && (await this.raftide.frame())?.run === 'running') valueOf('playTo', played);
   }
 
   /** Plays up to an event, such as `'leader region=3'` or `'log split'`, and answers with its words. */
   waitFor(condition: Condition): Promise<string> {
-    return this.playUntil(`waitFor ${JSON.stringify(condition)}`, condition);
+    return this.presenter.playUntil(`waitFor ${JSON.stringify(condition)}`, condition);
   }
 
   /** Plays until the page's sentence has these words, and answers with all of it. The run stops within a frame of that. */
@@ -338,8 +344,8 @@ export class Demo {
     await this.caption(null);
     const isThere = (text: string) =>
       typeof words === 'string' ? text.includes(words) : text.search(words) >= 0;
-    const { clock } = this;
-    const endMs = clock.now() + this.timeoutMs;
+    const { clock } = this.presenter;
+    const endMs = clock.now() + this.manner.timeoutMs;
     let sentence = await this.raftide.sentence();
     if (isThere(sentence)) return sentence;
     await this.raftide.play();
@@ -351,13 +357,13 @@ export class Demo {
     await this.raftide.pause();
     if (!isThere(sentence)) sentence = await this.sentence();
     if (isThere(sentence)) return sentence;
-    const why = isPlaying ? `not within ${this.timeoutMs / 1_000} s` : 'the run has stopped';
+    const why = isPlaying ? `not within ${this.manner.timeoutMs / 1_000} s` : 'the run has stopped';
     throw new DemoError(`waitForSentence ${quoted(words)}: ${why}; the page says "${sentence}"`);
   }
 
   /** Leaves the picture standing, for a span of the audience's time. */
   async hold(span: string): Promise<void> {
-    await this.clock.wait((microseconds('hold', span) / 1_000) * this.pace);
+    await this.presenter.clock.wait((microseconds('hold', span) / 1_000) * this.manner.pace);
   }
 
   /* ---- what is kept ----------------------------------------------------------------------------------------- */
@@ -367,20 +373,20 @@ export class Demo {
     if (!/\.(png|jpe?g)$/.test(file))
       throw new DemoError(`picture: expected a file that ends in .png or .jpg, got ${file}`);
     await this.controls.settle();
-    await this.page.screenshot({ path: file, timeout: this.timeoutMs });
+    await this.page.screenshot({ path: file, timeout: this.manner.timeoutMs });
   }
 
   /** Starts an `.mp4`, `.webm`, `.gif` or `.webp`. `stopRecording` or `close` writes it. Needs ffmpeg. */
   async record(file: string, options: VideoOptions = {}): Promise<void> {
-    if (this.recording !== null)
+    if (this.presenter.recording !== null)
       throw new DemoError('record: a recording is running; call stopRecording first');
     await this.controls.settle();
-    this.recording = await startRecording(this.page, file, options);
+    this.presenter.recording = await startRecording(this.page, file, options);
   }
 
   async stopRecording(): Promise<void> {
-    const { recording } = this;
-    this.recording = null;
+    const { recording } = this.presenter;
+    this.presenter.recording = null;
     await recording?.stop();
   }
 
@@ -392,114 +398,6 @@ export class Demo {
       await this.launched.close();
     }
   }
-
-  /** Clicks the verb's button, or its item under More. Where that is not what is `wanted`, the thing's menu has the action. */
-  private async clickVerb(
-    step: string,
-    id: string,
-    things: readonly EntityRef[],
-    wanted: Readonly<Record<string, unknown>> | null,
-    options: ActionOptions,
-  ): Promise<string> {
-    const isWanted = ({ action }: Offer) =>
-      action !== null &&
-      Object.entries(wanted ?? {}).every(
-        ([name, value]) => value === undefined || Reflect.get(action, name) === value,
-      );
-    await this.raftide.pause();
-    await this.controls.showEverything();
-    await this.controls.closeMenu();
-    await this.controls.settle();
-    const shown = await this.controls.verbIds();
-    if (shown.length > 0) {
-      for (const ref of things) await this.controls.select(step, ref);
-      await this.controls.settle();
-      const button = await this.controls.verb(step, id);
-      if (button !== null && (button.action === null || isWanted(button)))
-        return this.take(step, button, options);
-      // The button has chosen another target, and the menu knows why.
-      await this.controls.closeMenu();
-    }
-    if (wanted === null)
-      throw new DemoError(
-        `${step}: this view has ${shown.length === 0 ? 'no verbs' : `the verbs ${shown.join(', ')}`}`,
-      );
-    const [ref] = things;
-    if (ref === undefined)
-      throw new DemoError(`${step}: this view has no button for it, so name the Region or capture`);
-    const offers = (await this.controls.menu(step, ref)).filter(isWanted);
-    const offer = offers.find(({ impossible }) => impossible === '') ?? offers[0];
-    if (offer !== undefined) return this.take(step, offer, options);
-    await this.controls.closeMenu();
-    throw new DemoError(`${step}: ${ref} does not offer it now`);
-  }
-
-  private async take(step: string, { element, impossible }: Offer, options: ActionOptions): Promise<string> {
-    if (impossible === '') return this.act(step, () => this.controls.click(step, element), options);
-    await this.controls.closeMenu();
-    throw new DemoError(`${step}: refused: ${impossible}`);
-  }
-
-  private async act(
-    step: string,
-    gesture: () => Promise<void>,
-    { wait = true }: ActionOptions,
-  ): Promise<string> {
-    const camera = this.recording?.camera ?? { isStandingBy: false };
-    camera.isStandingBy = true;
-    try {
-      const at = await this.controls.command(step, gesture);
-      // With the dock closed, the click has started the run, which may have reached the script's next command.
-      await this.raftide.pause();
-      await this.raftide.seek(at);
-      await this.caption(null);
-    } finally {
-      camera.isStandingBy = false;
-    }
-    if (!wait) return this.sentence();
-    const sentence = await this.playUntil(step, 'outcome');
-    await this.read(sentence);
-    return sentence;
-  }
-
-  private async playUntil(step: string, goal: Condition | number): Promise<string> {
-    const { clock } = this;
-    const endMs = clock.now() + this.timeoutMs;
-    let isLate = false;
-    // Repeated, because a pause has no effect on a run that has not begun to play.
-    const timer = setInterval(() => {
-      isLate = clock.now() >= endMs;
-      if (isLate) this.raftide.pause().catch(() => undefined);
-    }, TIMEOUT_LOOK_MS);
-    const done = await this.raftide.playUntil(goal).finally(() => clearInterval(timer));
-    if (isLate && !done.ok) {
-      const at = formatMoment((await this.raftide.moment()).at);
-      throw new DemoError(
-        `${step}: not within the timeout of ${this.timeoutMs / 1_000} s; the run is at ${at}`,
-      );
-    }
-    return valueOf(step, done).met;
-  }
-
-  private async readSentence(): Promise<string> {
-    const sentence = await this.sentence();
-    await this.read(sentence);
-    return sentence;
-  }
-
-  private async read(words: string): Promise<void> {
-    await this.controls.settle();
-    await this.clock.wait((READING_MS.first + READING_MS.perLetter * words.length) * this.pace);
-  }
-}
-
-/** The page would only warn of bad flags, so they are checked here. */
-async function tradeOffLink(link: string, vary: string): Promise<string> {
-  const { address } = valueOf('vary', await readAddress(link));
-  const scenario = must(scenarioAt(address), 'the run of a link');
-  const { point: _point, ...viewpoint } = address.kind === 'run' ? address.viewpoint : NO_VIEWPOINT;
-  valueOf('vary', planVary(scenario, viewpoint.clicks ?? [], valueOf('vary', parseVary(vary))));
-  return valueOf('vary', await writeAddress(runAddress(scenario, { ...viewpoint, vary })));
 }
 
 const refs = (kind: string, id: number | string | undefined) => (id === undefined ? [] : [`${kind}:${id}`]);

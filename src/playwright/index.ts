@@ -1,3 +1,4 @@
+import process from 'node:process';
 import { paramOf, routeOf } from '../scenario/link/route.ts';
 import { TOOLS } from '../scenario/link/viewpoint.ts';
 import { Demo } from './demo.ts';
@@ -6,8 +7,9 @@ import { DemoError, microseconds } from './errors.ts';
 import { launchPage } from './launch.ts';
 import type { LaunchOptions } from './launch.ts';
 
-export type { ActionOptions, Appearance, Demo } from './demo.ts';
+export type { Appearance, Demo } from './demo.ts';
 export { DemoError } from './errors.ts';
+export type { ActionOptions } from './presenter.ts';
 export type { VideoOptions } from './recorder.ts';
 export type { RemoteApi } from './remote.ts';
 
@@ -18,15 +20,18 @@ export interface DemoOptions extends Appearance, LaunchOptions {
   readonly pace?: number;
   /** The longest that one step may wait: in real time, or in the video's time while one is recorded. Default: `'2m'`. */
   readonly timeout?: string;
+  /** With `false`, every action pauses the run unless it says `wait: true`. Default: `true`. */
+  readonly wait?: boolean;
 }
 
 /** Opens a story, a link or a document in a browser, paused. Default: the story view at 1440 × 900. */
 export async function openDemo(run: string | object, options: DemoOptions = {}): Promise<Demo> {
-  const { at, pace = 1, timeout = '2m', url: _url, page: _page, headed: _headed, ...appearance } = options;
+  const { at, pace = 1, timeout = '2m', wait = true, ...rest } = options;
+  const { url: _url, page: _page, headed: _headed, ...appearance } = rest;
   if (!(Number.isFinite(pace) && pace >= 0))
     throw new DemoError(`pace: expected a number from 0 on, got ${String(pace)}`);
   const timeoutMs = microseconds('timeout', timeout) / 1_000;
-  const demo = new Demo(await launchPage(options, { width: 1440, height: 900 }), pace, timeoutMs);
+  const demo = new Demo(await launchPage(options, { width: 1440, height: 900 }), { pace, timeoutMs, wait });
   try {
     await demo.open(run);
     if (at !== undefined) await demo.seek(at);
@@ -42,5 +47,28 @@ export async function openDemo(run: string | object, options: DemoOptions = {}):
   } catch (error) {
     await demo.close();
     throw error;
+  }
+}
+
+/**
+ * Opens a demo, runs its `steps`, and closes it, for a script that does nothing else. A `DemoError`, such as a missing Chromium or
+ * ffmpeg, is printed as one line, and the script then exits with 1.
+ */
+export async function runDemo(
+  run: string | object,
+  options: DemoOptions,
+  steps: (demo: Demo) => Promise<unknown>,
+): Promise<void> {
+  try {
+    const demo = await openDemo(run, options);
+    try {
+      await steps(demo);
+    } finally {
+      await demo.close();
+    }
+  } catch (error) {
+    if (!(error instanceof DemoError)) throw error;
+    process.stderr.write(`${error.message}\n`);
+    process.exitCode = 1;
   }
 }

@@ -1,0 +1,183 @@
+import type { Page } from 'playwright-core';
+import type { Condition } from '../model/condition.ts';
+import type { EntityRef } from '../model/inspection.ts';
+import { formatMoment } from '../model/time.ts';
+import { type Clock, REAL_TIME } from './clock.ts';
+import { Controls } from './controls.ts';
+import type { Offer } from './controls.ts';
+import { DemoError, valueOf } from './errors.ts';
+import { Pointer } from './pointer.ts';
+import type { Recording } from './recorder.ts';
+import { remoteApi } from './remote.ts';
+import type { RemoteApi } from './remote.ts';
+
+/** How long an audience gets for a sentence. */
+const READING_MS = { first: 800, perLetter: 35 };
+const TIMEOUT_LOOK_MS = 100;
+
+export interface ActionOptions {
+  /** By default the run plays until the page has measured what the action cost. With `false` it pauses at the action. */
+  readonly wait?: boolean;
+  /**
+   * Whether the story's later commands stay. By default a click with the dock closed drops them, and any other action keeps them.
+   * With `true`, a click opens the dock first.
+   */
+  readonly keepScript?: boolean;
+}
+
+/** The options of `openDemo` that apply to every step. */
+export interface Manner {
+  readonly pace: number;
+  readonly timeoutMs: number;
+  readonly wait: boolean;
+}
+
+/** Carries out actions and plays the run at an audience's pace. The steps of `Demo` are built on it. */
+export class Presenter {
+  readonly raftide: RemoteApi;
+  readonly controls: Controls;
+  recording: Recording | null = null;
+
+  constructor(
+    page: Page,
+    private readonly manner: Manner,
+  ) {
+    const { pace, timeoutMs } = manner;
+    this.raftide = remoteApi(page);
+    const pointer = new Pointer(page, () => this.clock, pace, timeoutMs);
+    this.controls = new Controls(page, this.raftide, pointer, timeoutMs);
+  }
+
+  get clock(): Clock {
+    return this.recording?.camera ?? REAL_TIME;
+  }
+
+  /** Pauses the run, and shows the controls that an action needs. */
+  async prepare({ keepScript }: ActionOptions): Promise<void> {
+    await this.raftide.pause();
+    await this.controls.showEverything();
+    if (keepScript === true) await this.raftide.show({ look: 'instruments' });
+  }
+
+  /** Clicks a verb's button, or its item under More. If that would not do what is `wanted`, it uses the menu of the first of `things`. */
+  async clickVerb(
+    step: string,
+    id: string,
+    things: readonly EntityRef[],
+    wanted: Readonly<Record<string, unknown>> | null,
+    options: ActionOptions,
+  ): Promise<string> {
+    const isWanted = ({ action }: Offer) =>
+      action !== null &&
+      Object.entries(wanted ?? {}).every(
+        ([name, value]) => value === undefined || Reflect.get(action, name) === value,
+      );
+    await this.prepare(options);
+    await this.controls.closeMenu();
+    await this.controls.settle();
+    const shown = await this.controls.verbIds();
+    if (shown.length > 0) {
+      for (const ref of things) await this.controls.selectTarget(step, ref);
+      await this.controls.settle();
+      const button = await this.controls.verb(step, id);
+      // A button without an action goes back in time first, or else is disabled.
+      const hasMenu = wanted !== null && things.length > 0;
+      if (
+        button !== null &&
+        (isWanted(button) || (button.action === null && (button.impossible === '' || !hasMenu)))
+      )
+        return this.take(step, button, options);
+      // The button has chosen another target, or is stricter than the engine. The menu has the engine's verdict.
+      await this.controls.closeMenu();
+    }
+    if (wanted === null)
+      throw new DemoError(
+        `${step}: this view has ${shown.length === 0 ? 'no verbs' : `the verbs ${shown.join(', ')}`}`,
+      );
+    const [ref] = things;
+    if (ref === undefined)
+      throw new DemoError(`${step}: this view has no button for it, so name the Region or capture`);
+    const offers = (await this.controls.menu(step, ref)).filter(isWanted);
+    const offer = offers.find(({ impossible }) => impossible === '') ?? offers[0];
+    if (offer !== undefined) return this.take(step, offer, options);
+    await this.controls.closeMenu();
+    throw new DemoError(`${step}: ${ref} does not offer it now`);
+  }
+
+  async take(step: string, { element, impossible }: Offer, options: ActionOptions): Promise<string> {
+    if (impossible === '') return this.act(step, () => this.controls.click(step, element), options);
+    await this.controls.closeMenu();
+    throw new DemoError(`${step}: refused: ${impossible}`);
+  }
+
+  /** Performs a `gesture` that gives the run a command, and returns the page's sentence about it. */
+  async act(
+    step: string,
+    gesture: () => Promise<void>,
+    { wait = this.manner.wait, keepScript }: ActionOptions,
+  ): Promise<string> {
+    await this.offCamera(async () => {
+      const at = await this.controls.command(step, gesture);
+      // With the dock closed, the click has started the run, which may have reached the script's next command.
+      await this.raftide.pause();
+      await this.raftide.seek(at);
+      if (keepScript === false) await this.dropCommandsAfter(step, at);
+      await this.raftide.show({ caption: null });
+    });
+    if (!wait) return this.sentence();
+    const sentence = await this.playUntil(step, 'outcome');
+    await this.read(sentence);
+    return sentence;
+  }
+
+  /** While `work` lasts, a run that plays adds no frames to the video. */
+  async offCamera(work: () => Promise<void>): Promise<void> {
+    const camera = this.recording?.camera ?? { isStandingBy: false };
+    camera.isStandingBy = true;
+    try {
+      await work();
+    } finally {
+      camera.isStandingBy = false;
+    }
+  }
+
+  async playUntil(step: string, goal: Condition | number): Promise<string> {
+    const { clock } = this;
+    const { timeoutMs } = this.manner;
+    const endMs = clock.now() + timeoutMs;
+    let isLate = false;
+    // Repeated, because a pause has no effect on a run that has not begun to play.
+    const timer = setInterval(() => {
+      isLate = clock.now() >= endMs;
+      if (isLate) this.raftide.pause().catch(() => undefined);
+    }, TIMEOUT_LOOK_MS);
+    const done = await this.raftide.playUntil(goal).finally(() => clearInterval(timer));
+    if (isLate && !done.ok) {
+      const at = formatMoment((await this.raftide.moment()).at);
+      throw new DemoError(`${step}: not within the timeout of ${timeoutMs / 1_000} s; the run is at ${at}`);
+    }
+    return valueOf(step, done).met;
+  }
+
+  async sentence(): Promise<string> {
+    await this.controls.settle();
+    return this.raftide.sentence();
+  }
+
+  async readSentence(): Promise<string> {
+    const sentence = await this.sentence();
+    await this.read(sentence);
+    return sentence;
+  }
+
+  /** Leaves the audience time to read `words`. */
+  async read(words: string): Promise<void> {
+    await this.controls.settle();
+    await this.clock.wait((READING_MS.first + READING_MS.perLetter * words.length) * this.manner.pace);
+  }
+
+  private async dropCommandsAfter(step: string, seconds: number): Promise<void> {
+    const later = (await this.raftide.commands()).flatMap(({ at }, index) => (at > seconds ? [index] : []));
+    for (const index of later.reverse()) valueOf(step, await this.raftide.edit(index, null));
+  }
+}

@@ -1,0 +1,15 @@
+import { must } from '../base/assert.ts';
+import { readAddress, runAddress, scenarioAt, writeAddress } from '../scenario/link/address.ts';
+import { NO_VIEWPOINT } from '../scenario/link/viewpoint.ts';
+import { planVary } from '../scenario/trade-off/plan.ts';
+import { parseVary } from '../scenario/trade-off/request.ts';
+import { valueOf } from './errors.ts';
+
+/** Adds the flags of a trade-off to a link. The page would only warn of bad flags, so they are checked here. */
+export async function tradeOffLink(link: string, vary: string): Promise<string> {
+  const { address } = valueOf('vary', await readAddress(link));
+  const scenario = must(scenarioAt(address), 'the run of a link');
+  const { point: _point, ...viewpoint } = address.kind === 'run' ? address.viewpoint : NO_VIEWPOINT;
+  valueOf('vary', planVary(scenario, viewpoint.clicks ?? [], valueOf('vary', parseVary(vary))));
+  return valueOf('vary', await writeAddress(runAddress(scenario, { ...viewpoint, vary })));
+}
