@@ -201,6 +201,16 @@ describe('installed from a tarball', { timeout: BUILD_MS }, () => {
     expect({ stdout, status }).toEqual({ stdout: '', status: 0 });
   });
 
+  test.each([
+    ['CHROMIUM_PATH', /^Chromium does not start .*install chromium\n$/],
+    ['FFMPEG_PATH', /^record: .* install ffmpeg.*\n$/],
+  ])("with a wrong %s, the README's demo says in one line what to install", (variable, line) => {
+    writeFileSync(path.join(folder, 'readme.mjs'), programIn('README.md'));
+    const options = { cwd: folder, env: { ...env, [variable]: path.join(folder, 'missing') } };
+    const { stderr, status } = spawnSync(process.execPath, ['readme.mjs'], options);
+    expect([String(stderr), status]).toEqual([expect.stringMatching(line), 1]);
+  });
+
   test('the engine runs in a program', () => {
     expect(node('mine.js')).toMatch(/^\d+ .*lead.*\nno guarantee was violated\n$/);
   });

@@ -23,21 +23,28 @@ export function takesTestWrite(command: ScenarioCommand | undefined): command is
   return command?.do === 'splitRegion' || command?.do === 'mergeRegion' || command?.do === 'transferLeader';
 }
 
-/**
- * A write to an unused key at the start of the Region, which is the half that a split gives to the new one. The keys count down, so
- * that each sorts before the earlier ones. Undefined if the range has no such key.
- */
+/** A write to an unused key at the start of the Region, which is the half that a split gives to the new one. Undefined if the range has no such key. */
 export function newTestWrite(
   operation: Operation,
   at: SimTime,
   range: KeyRange,
   commands: Commands,
 ): Put | undefined {
+  const fits = (key: string) => key.length <= LIMITS.typedKeyChars && rangeContains(range, encodeRawKey(key));
+  const key = unusedTestKey(decodeRawKey(range.startKey), commands, fits);
+  return key === undefined ? undefined : { at, do: 'put', key, value: valueFor(operation) };
+}
+
+/** The next test key after `start` that `fits` and that no command uses. The keys count down, so that each sorts before the earlier ones. */
+export function unusedTestKey(
+  start: string,
+  commands: Commands,
+  fits: (key: string) => boolean = () => true,
+): string | undefined {
   const used = new Set(commands.flatMap((each) => ('key' in each ? [each.key] : [])));
   for (let n = 999; n >= 100; n--) {
-    const key = `${decodeRawKey(range.startKey)}-test${n}`;
-    if (key.length <= LIMITS.typedKeyChars && !used.has(key) && rangeContains(range, encodeRawKey(key)))
-      return { at, do: 'put', key, value: valueFor(operation) };
+    const key = `${start}-test${n}`;
+    if (!used.has(key) && fits(key)) return key;
   }
   return undefined;
 }

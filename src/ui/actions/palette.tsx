@@ -115,6 +115,10 @@ function makeEntries(page: Page, close: () => void): readonly Choice[] {
     ),
     plain('page', say.header.copyLink, 'Y', () => void page.copyLink()),
     plain('page', say.share.open, '', () => store.setState({ dialog: 'share' })),
+    {
+      ...plain('page', say.sharing.demo, say.share.open, () => store.setState({ dialog: 'demo' })),
+      searchWords: say.sharing.demoSearchWords,
+    },
     plain('page', say.stories.title, 'G', () => store.setState({ dialog: 'stories' })),
     plain('page', say.header.newScenario, say.builder.makeYourOwn, () => openBuilder(store, 'new')),
     plain('page', say.header.editScenario, say.builder.makeYourOwn, () => openBuilder(store, 'open-run')),

@@ -5,12 +5,13 @@ import { hidesRun } from '../state/screen.ts';
 import { say } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import { DocumentPart, TracePart } from './data-parts.tsx';
+import { DemoPart } from './demo-part.tsx';
 import { canFilm, FilmPart } from './film-part.tsx';
 import { EmbedPart, LessonChoice, LinkPart, OneFilePart } from './link-parts.tsx';
 import { PicturePart } from './picture-part.tsx';
 import { useLink } from './use-link.ts';
 
-/** Everything that leaves the page: the link, a frame for another page, pictures, a film, the document. */
+/** Everything that leaves the page: the link, a frame for another page, the document, a Playwright script, pictures and a film. */
 export function ShareDialog() {
   const { store } = usePage();
   const hasPicture = useUi(({ screen }) => !hidesRun(screen));
@@ -31,6 +32,7 @@ export function ShareDialog() {
         <EmbedPart link={link} />
         <DocumentPart />
         <TracePart />
+        {hasPicture && <DemoPart />}
         {hasPicture && <PicturePart />}
         {hasPicture && hasFilm && <FilmPart />}
       </div>

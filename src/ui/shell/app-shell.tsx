@@ -36,8 +36,11 @@ const Embedded = lazy(async () => ({ default: (await import('./embedded.tsx')).E
 
 const onDemand = (load: () => Promise<ComponentType>) => lazy(async () => ({ default: await load() }));
 
+const Share = onDemand(async () => (await import('../share/share-dialog.tsx')).ShareDialog);
+
 const DIALOGS: Readonly<Record<DialogId, ComponentType>> = {
-  share: onDemand(async () => (await import('../share/share-dialog.tsx')).ShareDialog),
+  share: Share,
+  demo: Share,
   author: onDemand(async () => (await import('../script/captions-form.tsx')).AuthorDialog),
   stories: onDemand(async () => (await import('../course/gallery/stories-dialog.tsx')).StoriesDialog),
   help: onDemand(async () => (await import('../help/help-dialog.tsx')).HelpDialog),

@@ -17,7 +17,8 @@ import type { Lesson } from './lesson.ts';
 
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
-export type DialogId = 'share' | 'author' | 'stories' | 'help' | 'glossary' | 'fidelity' | 'inspect';
+/** `demo` is Share, scrolled to the Playwright script. */
+export type DialogId = 'share' | 'demo' | 'author' | 'stories' | 'help' | 'glossary' | 'fidelity' | 'inspect';
 
 export interface LogFilter {
   /** '' for every family, else the first word of trace kinds: `raft`, `region`, `cdc` … */

@@ -1,0 +1,84 @@
+import type { SimTime } from '../../model/time.ts';
+import { isContinuation } from '../../scenario/document/continuation.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import {
+  isTestWrite,
+  takesTestWrite,
+  testWriteOf,
+  unusedTestKey,
+} from '../../scenario/document/test-write.ts';
+import type { JsonObject } from '../../scenario/document/sparse.ts';
+
+/** Decides which commands of a run a Playwright demo gives by its steps. The others are part of the scenario that it opens. */
+
+/** The driver's method for one of the four verbs, with its arguments. */
+export interface VerbCall {
+  readonly method: 'split' | 'merge' | 'moveLeader' | 'killCapture';
+  readonly target: JsonObject;
+}
+
+export interface DemoAction {
+  readonly command: ScenarioCommand;
+  /** Null for an action that is typed. */
+  readonly verb: VerbCall | null;
+}
+
+export interface ActedRun {
+  readonly commands: readonly ScenarioCommand[];
+  /** True for a command that the visitor gave and the run accepted. The driver throws on one that is refused. */
+  readonly isClick: (command: ScenarioCommand) => boolean;
+  /** True where a click continues the run, which is everywhere but in an imported cluster. */
+  readonly continues: boolean;
+  /** Null unless the verbs send test writes. Then it has the moments at which a merge froze a Region. */
+  readonly freezes: readonly SimTime[] | null;
+}
+
+/** Splits a run's commands so that the `actions`, taken in a run with the `script`, give exactly the same list. */
+export function splitCommands(run: ActedRun): { script: ScenarioCommand[]; actions: DemoAction[] } {
+  const { commands, isClick, continues } = run;
+  const continuation = commands.findIndex(isContinuation);
+  // An action before the continuation was no click, and a click in its place would continue the run too early.
+  const isContinued = (index: number) => !continues || (continuation >= 0 && index > continuation);
+  const actions = new Map<ScenarioCommand, DemoAction>();
+  const given = new Set<ScenarioCommand>();
+  for (const [index, command] of [...commands.entries()].reverse()) {
+    const next = commands[index + 1];
+    // An action comes after all else of its moment.
+    const isLast = next?.at !== command.at || given.has(next);
+    if (!isLast || isTestWrite(command, commands)) continue;
+    if (isContinuation(command)) {
+      if (continues && next?.at === command.at) given.add(command);
+    } else if (isClick(command) && isContinued(index)) {
+      const verb = verbOf(command, run);
+      const write = verb === null ? undefined : testWriteOf(command, commands);
+      actions.set(command, { command, verb });
+      given.add(command);
+      if (write !== undefined) given.add(write);
+    }
+  }
+  return { script: commands.filter((each) => !given.has(each)), actions: [...actions.values()].reverse() };
+}
+
+function verbOf(command: ScenarioCommand, run: ActedRun): VerbCall | null {
+  if (command.do === 'kill' && command.process.startsWith('capture-'))
+    return { method: 'killCapture', target: { capture: command.process } };
+  if (!takesTestWrite(command) || !hasButtonsTestWrite(command, run)) return null;
+  const { region } = command;
+  if (command.do === 'splitRegion')
+    return command.key === undefined ? { method: 'split', target: { region } } : null;
+  if (command.do === 'transferLeader')
+    return { method: 'moveLeader', target: { region, store: command.store } };
+  return command.target === undefined
+    ? null
+    : { method: 'merge', target: { region, target: command.target } };
+}
+
+/** True if the verb's button would send exactly the test write that the operation has, or none where it has none. */
+function hasButtonsTestWrite(operation: ScenarioCommand, { commands, freezes }: ActedRun): boolean {
+  const write = testWriteOf(operation, commands);
+  if (freezes === null || write === undefined) return freezes === null && write === undefined;
+  const start = write.key.replace(/-test\d+$/, '');
+  const earlier = commands.filter(({ at }) => at < write.at);
+  const isNextKey = write.key === unusedTestKey(start, earlier);
+  return isNextKey && (operation.do !== 'mergeRegion' || freezes.includes(write.at));
+}

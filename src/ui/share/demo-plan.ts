@@ -1,0 +1,75 @@
+import { US_PER_S } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import { isAddedCaption, momentOf } from '../../scenario/document/captions.ts';
+import { isAddedTo, isNotIn } from '../../scenario/document/commands.ts';
+import type { Beat, ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { isImported } from '../../scenario/document/imported.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import type { EngineCalls } from '../../worker/protocol.ts';
+import { needsTestWrite } from '../actions/take-verb.ts';
+import { expectedAnswerAt } from '../narration/episode.ts';
+import { EVERYTHING } from '../state/questions.ts';
+import type { UiState } from '../state/store.ts';
+import { splitCommands } from './demo-actions.ts';
+import type { DemoPlan } from './demo-script.ts';
+
+/** The video of a run that has not been played yet lasts at most this long. */
+const UNWATCHED_S = 60;
+const FREEZES_MAX = 1_000;
+
+/** Collects what a Playwright demo of the open run needs. */
+export async function planDemo(
+  engine: Pick<EngineCalls, 'document' | 'trace'>,
+  state: UiState,
+): Promise<DemoPlan> {
+  const { original, marks, theme } = state;
+  const scenario = await engine.document();
+  const { commands, beats } = scenario;
+  const isAuthored = beats.some(isAddedCaption);
+  // Writing a caption turns the earlier clicks into the run's script, but a demo should still click them.
+  const isVisitors = isAuthored ? isNotIn(libraryDoc(scenario.id)?.commands ?? []) : isAddedTo(original);
+  const refused = new Set(
+    marks.flatMap(({ kind, command }) => (kind === 'refused' ? [commands[command ?? -1]] : [])),
+  );
+  const { script, actions } = splitCommands({
+    commands,
+    isClick: (command) => isVisitors(command) && !refused.has(command),
+    continues: !isImported(scenario),
+    freezes: needsTestWrite(state) ? await freezesIn(engine, state.newest) : null,
+  });
+  const captions = (isAuthored ? beats : []).flatMap((beat) => {
+    const at = momentOf(beat, marks);
+    return at === null ? [] : { at, words: captionOf(beat) };
+  });
+  const clicks = actions.map(({ command }) => command);
+  return {
+    scenario: { ...scenario, commands: script, beats: isAuthored ? [] : beats },
+    actions,
+    captions,
+    endAt: Math.max(endOf(scenario, clicks, state), ...captions.map(({ at }) => at)),
+    options: theme === 'light' ? {} : { theme },
+  };
+}
+
+async function freezesIn(engine: Pick<EngineCalls, 'trace'>, before: SimTime): Promise<SimTime[]> {
+  const filter = { ...EVERYTHING, before, kinds: ['region.merge-prepared'], limit: FREEZES_MAX } as const;
+  return (await engine.trace(filter)).records.map(({ at }) => at);
+}
+
+/** A caption of the driver names what it points at inside its text. */
+function captionOf({ caption, points }: Beat): string {
+  if (points === undefined) return caption;
+  return caption.replaceAll(/\*\*(.+?)\*\*/g, (_, phrase: string) => `[[${points}|${phrase}]]`);
+}
+
+/** A demo ends at the playhead, unless that is before the effect of its last click. */
+function endOf(
+  scenario: ScenarioDoc,
+  clicks: readonly ScenarioCommand[],
+  { cursor, newest }: UiState,
+): SimTime {
+  const [playhead, last] = [Math.floor(cursor), clicks.slice(-1)];
+  if (playhead > (last[0]?.at ?? 0)) return playhead;
+  if (last.length > 0) return Math.max(newest, expectedAnswerAt(last, scenario));
+  return Math.min(scenario.untilUs, Math.round(UNWATCHED_S * scenario.rate * US_PER_S));
+}
