@@ -8,6 +8,7 @@ const QUICK = [
   'src/engine/golden/{golden,release,saved-links}.test.ts',
   // These run no cluster, or a small one for a moment.
   'src/engine/analysis/{delta-lists,heat,series,write-tracker}.test.ts',
+  'src/engine/flow/*.test.ts',
   'src/engine/history/{kept-records,packed-states,thinning}.test.ts',
   'src/engine/{export/safe-path,frames/inspect-rows,recovery/losses,run/progress,servers/build,servers/layout}.test.ts',
   'src/engine/sweep/nemesis/{ending,fairness}.test.ts',

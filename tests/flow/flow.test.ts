@@ -44,7 +44,8 @@ const capture =
   });
 
 /** What each protocol cannot do without, as patterns over the lines of its Mermaid text. */
-const ELECTION = ['pre-vote\\?', ': vote\\?', 'append: new term', 'I lead'];
+const ELECTION = ['pre-vote\\?', ': vote\\?', ': yes$', 'append: new term', 'I lead'];
+const RETRY = ['client_1->>store_.: write', 'store_.->>client_1: ok'];
 const FOLLOW = ['capture_.->>store_.: subscribe', 'store_.->>capture_.: rows, initialized'];
 const CASES: readonly (readonly [name: string, choose: Choose, forUs: number, needs: readonly string[]])[] = [
   [
@@ -85,12 +86,17 @@ const CASES: readonly (readonly [name: string, choose: Choose, forUs: number, ne
     ],
   ],
   ['the death of a capture', capture(false), 4 * S, ['capture . is gone', 'routes\\?', ...FOLLOW]],
-  ['the death of the owner', capture(true), 4.5 * S, ['capture . is gone', 'routes\\?', ...FOLLOW]],
+  [
+    'the death of the owner',
+    capture(true),
+    4.5 * S,
+    ['capture . is gone', 'your spans\\?', 'my spans', 'routes\\?', ...FOLLOW],
+  ],
   [
     'the death of a leader',
     (frame, rng) => ({ do: 'kill', process: `store-${regionOf(frame, rng).leader}` }),
     3 * S,
-    [...ELECTION, 'client_1->>store_.: write', 'store_.->>client_1: ok'],
+    [...ELECTION, ...RETRY],
   ],
   [
     'a write',
@@ -102,7 +108,8 @@ const CASES: readonly (readonly [name: string, choose: Choose, forUs: number, ne
       'ack',
       'client_1: ok',
       ': row$',
-      'resolved ts',
+      'still leader\\?',
+      ': resolved ts',
       'downstream: write',
       'save checkpoint',
     ],
@@ -110,8 +117,8 @@ const CASES: readonly (readonly [name: string, choose: Choose, forUs: number, ne
 ];
 
 /** Every second seed stamps by HLC. */
-function storyFor(seed: number) {
-  const story = storyOf('a-store-dies', { commands: [], seed });
+function storyFor(seed: number, id = 'a-store-dies') {
+  const story = storyOf(id, { commands: [], seed });
   return seed % 2 === 0 ? changed(story, [], ['config.causalTs.generation=hlc']) : story;
 }
 
@@ -192,7 +199,11 @@ function expectComplete(
 
 describe.each(CASES)('the flow of %s', (name, choose, forUs, needs) => {
   test.each(SEEDS)('has what its protocol needs, and only messages that were sent (seed %i)', (seed) => {
-    const [story, rng] = [storyFor(seed), Rng.fromSeed(seed)];
+    // `owner-switch` has three captures. Of two, the new owner has only itself to ask, which takes no message.
+    const [story, rng] = [
+      storyFor(seed, name.endsWith('owner') ? 'owner-switch' : undefined),
+      Rng.fromSeed(seed),
+    ];
     const engine = acted(story, rng.between(1.6 * S, 2 * S), (run) => [choose(run.frame(), rng)], forUs);
     const stamps = seed % 2 === 1 && /split|merge|transfer/.test(name) ? [': timestamps$'] : [];
     expectComplete(engine, flowAt(engine, story), [...needs, ...stamps]);
@@ -208,17 +219,20 @@ test.each(CASES.slice(0, 3))(
   },
 );
 
-test('a story’s own command has a flow, with the dead store and the wait for its timeout', () => {
-  const story = storyOf('a-store-dies');
-  const engine = acted(story, 0, () => [], 6.2 * S);
-  const found = flowAt(engine, story);
-  expectComplete(engine, found, [...ELECTION, 'timestamps\\?', ': timestamps$']);
-  const { columns } = must(found, 'a flow').told;
-  expect(columns).toContainEqual(expect.objectContaining({ is: 'role', words: 'down' }));
-  expect(columns).toContainEqual(
-    expect.objectContaining({ is: 'wait', lines: [expect.any(String), 'Raft tick'] }),
-  );
-});
+test.each(TEST_ALL ? SEEDS : [storyOf('a-store-dies').seed])(
+  'a story’s own command has a flow, with the dead store and the wait for its timeout (seed %i)',
+  (seed) => {
+    const story = storyOf('a-store-dies', { seed });
+    const engine = acted(story, 0, () => [], 6.2 * S);
+    const found = flowAt(engine, story);
+    expectComplete(engine, found, [...ELECTION, ...RETRY, 'timestamps\\?', ': timestamps$']);
+    const { columns } = must(found, 'a flow').told;
+    expect(columns).toContainEqual(expect.objectContaining({ is: 'role', words: 'down' }));
+    expect(columns).toContainEqual(
+      expect.objectContaining({ is: 'wait', lines: [expect.any(String), 'Raft tick'] }),
+    );
+  },
+);
 
 test('an unfinished flow shows the steps that are expected, and a disaster gives way to all messages', () => {
   const story = storyFor(1);

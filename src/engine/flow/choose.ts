@@ -1,3 +1,4 @@
+import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { partsOf } from './parts.ts';
@@ -22,6 +23,7 @@ export function choose(
     choice.addEffects(item);
   }
   choice.addFirstOfEachLabel(to);
+  for (const process of new Set(anchors.map(({ by }) => by))) choice.addNewRoutines(process, to);
   choice.addReplies(to);
   choice.addCopies();
   choice.addVotes();
@@ -29,6 +31,7 @@ export function choose(
 }
 
 const isAlien = ({ names }: Part) => names === 'other-key' || names === 'other-region';
+const isReply = ({ kind }: Part) => kind.endsWith('-response');
 const isReplyTo = (reply: Part, request: Part) =>
   reply.call !== undefined &&
   reply.call === request.call &&
@@ -112,13 +115,39 @@ class Choice {
     }
   }
 
+  /**
+   * The first round of a periodic message that a process only began to send during the flow, such as a new owner's heartbeat, with its
+   * answers. One that it had been sending all along comes within two periods of the command.
+   */
+  addNewRoutines(process: ProcessId, to: SimTime): void {
+    const sent = this.all.filter(
+      (part) =>
+        part.from === process && part.to !== process && part.isRoutine && !part.isSilent && !isReply(part),
+    );
+    for (const kind of new Set(sent.map((part) => part.kind))) {
+      const [first, ...later] = sent.filter((part) => part.kind === kind);
+      const second = later.find((part) => part.to === first?.to && part.at > first.at);
+      if (first === undefined || second === undefined) continue;
+      if (first.at > to || first.at - this.from <= 2 * (second.at - first.at)) continue;
+      for (const request of [first, ...later].filter(({ at }) => at === first.at)) {
+        this.chosen.add(request);
+        const reply = this.all.find(
+          (part) =>
+            part.kind === `${kind}-response` &&
+            part.from === request.to &&
+            part.to === process &&
+            part.at >= request.dueAt,
+        );
+        if (reply !== undefined && reply.at <= to) this.chosen.add(reply);
+      }
+    }
+  }
+
   /** A request brings its first reply. */
   addReplies(to: SimTime): void {
-    for (const request of this.parts.filter(
-      ({ kind, call }) => call !== undefined && !kind.endsWith('-response'),
-    )) {
+    for (const request of this.parts.filter((part) => part.call !== undefined && !isReply(part))) {
       const reply = this.all.find(
-        (part) => part.kind.endsWith('-response') && isReplyTo(part, request) && part.at >= request.dueAt,
+        (part) => isReply(part) && isReplyTo(part, request) && part.at >= request.dueAt,
       );
       if (reply !== undefined && reply.at <= to && !reply.isRoutine) this.chosen.add(reply);
     }
@@ -207,7 +236,6 @@ function withoutStrays(parts: readonly Part[]): Part[] {
   return parts.filter((part) => {
     if (isAppend(part)) unacked.add(`${part.to} ${part.from}`);
     if (isAck(part)) return unacked.delete(`${part.from} ${part.to}`);
-    const isReply = part.kind.endsWith('-response') && part.call !== undefined;
-    return !isReply || parts.some((request) => isReplyTo(part, request));
+    return !isReply(part) || part.call === undefined || parts.some((request) => isReplyTo(part, request));
   });
 }

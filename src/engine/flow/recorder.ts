@@ -23,7 +23,7 @@ export interface Handled {
   /** The kind of a timer; null for any other item. */
   readonly timer: string | null;
   readonly sent: {
-    readonly delivery: Delivery;
+    readonly delivery: Pick<Delivery, 'from' | 'to' | 'sentAt' | 'dueAt' | 'message'>;
     readonly family: FlightFamily;
     readonly fate: FlowArrow['fate'];
   } | null;
