@@ -27,8 +27,8 @@ export function Lanes({ drawing, edge, children }: Props) {
         </g>
       ))}
       {children}
-      {guides.map(({ x, ys: [top, bottom], isStep }) => (
-        <path key={x} className="lanes-guide" data-step={isStep || undefined} d={`M${x} ${top}V${bottom}`} />
+      {guides.map(({ x, ys: [top, bottom], isStep }, i) => (
+        <path key={i} className="lanes-guide" data-step={isStep || undefined} d={`M${x} ${top}V${bottom}`} />
       ))}
       {shades.map(({ box, look }, i) => (
         <rect key={i} className="lanes-shade" data-look={look} {...attributesOf(upToEdge(box))} />

@@ -17,10 +17,14 @@ test('a timer without a name of its own is called by its kind', () => {
 });
 
 test('a card has the real name with its fields, the way and the time', () => {
-  const content = { what: 'MsgTimeoutNow', of: [], name: 'MsgTimeoutNow', facts: [['term', '6']] } as const;
+  const facts = [
+    ['term', '6'],
+    ['ts', '364 ms · 3'],
+  ] as const;
+  const content = { what: 'MsgTimeoutNow', of: [], name: 'MsgTimeoutNow', facts };
   expect(
     cardLines({ content, from: 'store-1', to: 'store-2', at: 3_000_000, dueAt: 3_000_800, fate: 'lost' }),
-  ).toEqual(['MsgTimeoutNow · term 6', 'store 1 → store 2', '3.000 s · lost in flight']);
+  ).toEqual(['MsgTimeoutNow · term 6', 'ts 364 ms · 3', 'store 1 → store 2', '3.000 s · lost in flight']);
 });
 
 test('both languages label the same messages', () => {

@@ -40,9 +40,14 @@ interface Sent {
 /** The lines of a message's card: its real name with its fields, its way, and its time. */
 export function cardLines({ content, from, to, at, dueAt, fate }: Sent): string[] {
   const { dropped, waits, took } = say.spacetime;
-  const facts = content.facts.map(([name, value]) => `${words().facts[name]} ${value}`);
+  // A timestamp has spaces and a dot of its own, so it takes a line.
+  const facts = (isTs: boolean) =>
+    content.facts.flatMap(([name, value]) =>
+      (name === 'ts') === isTs ? `${words().facts[name]} ${value}` : [],
+    );
   return [
-    [content.name, ...facts].join(' · '),
+    [content.name, ...facts(false)].join(' · '),
+    ...facts(true),
     withStageNames(`${from} → ${to}`),
     `${formatMoment(at)} · ${{ lost: dropped, waits, arrives: took(formatDuration(dueAt - at)) }[fate]}`,
   ];

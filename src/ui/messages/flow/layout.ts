@@ -1,6 +1,6 @@
 import type { FlightFamily } from '../../../model/frame.ts';
 import type { SimTime } from '../../../model/time.ts';
-import { clamp, rect } from '../../base/geometry.ts';
+import { clamp, overlaps, rect } from '../../base/geometry.ts';
 import type { Rect, Size } from '../../base/geometry.ts';
 import type { Drawing, Label } from '../../lanes/drawing.ts';
 import type { ToldFlow } from './columns.ts';
@@ -11,8 +11,10 @@ const HEAD_PX = 22;
 const BAR_PX = 14;
 const TEXT_PX = 12;
 /** From one lane to the next. The least has room for a label between two bars. */
-const PITCH_PX = { least: 27, most: 48 };
+const PITCH_PX = { least: 30, most: 48 };
 const MARGIN_PX = 11;
+/** Between a bar and the next one of its lane, which may have the same colour. */
+const SEAM_PX = 2;
 const TARGET_PX = 24;
 
 export interface FlowLayout extends Size {
@@ -53,12 +55,18 @@ export function layoutFlow(
     );
     return { x, y: y + (isOnBar ? (Math.sign(other - lane) * BAR_PX) / 2 : 0) };
   };
+  // A label stands in the middle of the room that the bars above and below it leave.
+  const labelIn = (gap: number, words: string, x: number) => {
+    const takenOf = (lane: number) =>
+      bars.some(({ box }) => overlaps(box, rect(x, yOf(lane) - 1, widthOf(words), 2))) ? BAR_PX / 2 : 0;
+    return labelAt(words, x, yOf(gap + 0.5) + (takenOf(gap) - takenOf(gap + 1)) / 2);
+  };
   const arrows = placed.flatMap(({ column, x, gap }) =>
     column.is === 'arrows'
       ? column.arrows.map(({ from, to, message }, i) => ({
           from: endOf(x, from, to),
           to: endOf(x, to, from),
-          text: i === 0 ? labelAt(column.words, x + INSET_PX.label, yOf(gap + 0.5)) : null,
+          text: i === 0 ? labelIn(gap, column.words, x + INSET_PX.label) : null,
           look: message.fate,
           colour: colourOf(message.family),
         }))
@@ -80,7 +88,18 @@ export function layoutFlow(
     w: width,
     h: height,
     placed,
-    drawing: { dotPx: DOT_PX, lanes, shades, bars, arrows, ...stepsOf(placed, yOf) },
+    drawing: {
+      dotPx: DOT_PX,
+      lanes,
+      shades,
+      bars,
+      arrows,
+      ...stepsOf(
+        placed,
+        yOf,
+        arrows.flatMap(({ text }) => text ?? []),
+      ),
+    },
     targetsOf({ column, x, gap }) {
       const [top = 0, ...rest] = gapsOf(column);
       const w = Math.max(TARGET_PX, widthOf(column.is === 'arrows' ? column.words : '') + 12);
@@ -96,6 +115,7 @@ export function layoutFlow(
 function stepsOf(
   placed: readonly Placed[],
   yOf: (lane: number) => number,
+  labels: readonly Label[],
 ): Pick<Drawing, 'guides' | 'marks'> {
   const steps = placed.flatMap(({ column, x }) => (column.is === 'step' ? { ...column, x } : []));
   const marks = steps.flatMap(({ at, lane, words, number, x }) => {
@@ -105,9 +125,16 @@ function stepsOf(
     };
     return [markAt(HEAD_PX / 2, words), ...(lane === null ? [] : [markAt(yOf(lane), '')])];
   });
-  const guides = steps.flatMap(({ lane, x }) =>
-    lane === null ? [] : { x, ys: [HEAD_PX / 2, yOf(lane)] as const, isStep: true },
-  );
+  // A step's guide leaves out the labels that it passes.
+  const guides = steps.flatMap(({ lane, x }) => {
+    if (lane === null) return [];
+    const passed = labels
+      .map(({ box }) => box)
+      .filter((box) => overlaps(box, rect(x - 2, 0, 4, yOf(lane))))
+      .sort((a, b) => a.y - b.y);
+    const tops = [HEAD_PX / 2, ...passed.map(({ y, h }) => y + h)];
+    return tops.map((top, i) => ({ x, ys: [top, passed[i]?.y ?? yOf(lane)] as const, isStep: true }));
+  });
   return { guides, marks };
 }
 
@@ -117,7 +144,7 @@ function barsOf(placed: readonly Placed[], yOf: (lane: number) => number, right:
     const { lane, words, look } = column;
     const later = placed.slice(i + 1);
     const next = later.find((each) => each.column.is === 'role' && each.column.lane === lane);
-    const end = next?.x ?? right;
+    const end = next === undefined ? right : next.x - SEAM_PX;
     const crosses = ({ column: other }: Placed) =>
       other.is === 'step'
         ? other.lane === lane

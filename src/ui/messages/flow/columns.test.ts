@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import type { FlowArrow, FlowLane, FlowRole } from '../../../model/flow.ts';
+import { tellFlow } from './columns.ts';
+import { message } from './testing.ts';
+
+/** The words of each column, with one step that has happened at `stepAt`, or is still expected. */
+function wordsOf(arrows: readonly FlowArrow[], stepAt: number | null = null, roles: FlowLane['roles'] = []) {
+  const lanes = [1, 2, 3].map((i) => ({
+    id: `store-${i}`,
+    processes: [`store-${i}`],
+    roles: i === 1 ? roles : [],
+  }));
+  const spec = { action: { do: 'kill', process: 'store-1' }, from: 0, steps: [] } as const;
+  const action = { title: '', steps: [{ words: 'done', at: stepAt }], spec, isFinished: stepAt !== null };
+  const marks = stepAt === null ? [] : [{ at: stepAt, timer: '', process: 'store-1' }];
+  return tellFlow(action, { lanes, arrows, marks, sent: 0 }).columns.map((column) =>
+    column.is === 'wait' ? column.lines.join(', ') : column.words,
+  );
+}
+
+test('a broadcast is one line, and so are the answers to it', () => {
+  const votes = [message(0, 1, 2, 'MsgVote'), message(0, 1, 3, 'MsgVote')];
+  expect(wordsOf([...votes, message(200, 2, 1, 'yes'), message(300, 3, 1, 'yes')])).toEqual([
+    'vote?',
+    'yes',
+    'done',
+  ]);
+});
+
+test('arrows stay apart if they share no end, are far apart, or have a step or a cause between them', () => {
+  const first = message(0, 1, 2, 'yes');
+  expect(wordsOf([first, message(10, 3, 1, 'yes')])).toEqual(['yes', 'yes', 'done']);
+  expect(wordsOf([first, message(900, 1, 3, 'yes')])).toEqual(['yes', 'yes', 'done']);
+  expect(wordsOf([first, message(600, 1, 3, 'yes')], 500)).toEqual(['yes', 'done +0.5 ms', 'yes']);
+  expect(wordsOf([first, message(50, 3, 1, 'no'), message(200, 1, 3, 'yes')])).toEqual([
+    'yes',
+    'no',
+    'yes',
+    'done',
+  ]);
+});
+
+test('repeats are counted, and a pause is a wait with its timer', () => {
+  const retries = message(101_000, 1, 2, 'cdc.register', { count: 15, timer: 'ticdc.kv-retry' });
+  expect(wordsOf([message(1_000, 2, 1, 'no'), retries])).toEqual([
+    'no',
+    '100 ms, retry timer',
+    'subscribe ×15',
+    'done',
+  ]);
+});
+
+test.each<[Partial<FlowRole>, string]>([
+  [{ leads: [4], campaigns: [7] }, 'leads Region 4, candidate for 7'],
+  [{ isOwner: true, spans: ['Replicating', 'Replicating'] }, 'owner, runs 2 spans'],
+  [{ spans: ['Prepare'] }, 'prepares a span'],
+  [{ spans: ['Replicating', 'Commit'] }, 'takes over 2 spans'],
+  [{ health: 'paused', leads: [4] }, 'frozen'],
+])('the role %j reads “%s”', (role, words) => {
+  const none: FlowRole = { health: 'up', leads: [], campaigns: [], isOwner: false, spans: [] };
+  expect(wordsOf([], null, [{ ...none, ...role, at: -1, timer: '' }])).toEqual([words, 'done']);
+});

@@ -1,0 +1,55 @@
+import { expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
+import type { Column } from './columns.ts';
+import { layoutFlow, leastHeight } from './layout.ts';
+import { arrow, role, step, told } from './testing.ts';
+
+/** At the least height, where the lanes lie at y = 33, 63 and 93. */
+const laid = (...columns: Column[]) => layoutFlow(told(...columns), { w: 0, h: 0 }, () => '');
+
+test('lanes keep their least distance, and spread in a higher pane up to a limit', () => {
+  const heights = [0, 120, 900].map((h) => layoutFlow(told(), { w: 0, h }, () => '').h);
+  expect(heights).toEqual([leastHeight(3), 120, 140]);
+});
+
+test('an arrow ends at the edge of a bar, or else on the lane’s line', () => {
+  const { arrows } = laid(role(-1, 1, 'leads'), arrow(0, 0, 1, 'in'), arrow(1, 1, 2, 'out')).drawing;
+  expect(arrows.map(({ from, to }) => [from.y, to.y])).toEqual([
+    [33, 56],
+    [70, 93],
+  ]);
+});
+
+test('a label has air towards one bar, and between two', () => {
+  const topOf = (...bars: Column[]) => laid(...bars, arrow(0, 0, 1, 'vote?')).drawing.arrows[0]?.text?.box.y;
+  const [upper, lower] = [role(-1, 0, 'leads'), role(-1, 1, 'leads')];
+  // A label is 12 px high, and the bars' edges are at 40 and 56.
+  expect([topOf(), topOf(upper), topOf(lower), topOf(upper, lower)]).toEqual([42, 45.5, 38.5, 42]);
+});
+
+test('a seam parts two bars of a lane, and only the last one goes on', () => {
+  const { bars } = laid(role(-1, 0, 'leads Region 4'), role(5, 0, 'leads Regions 4, 7')).drawing;
+  const [first, second] = [must(bars[0], 'a bar').box, must(bars[1], 'a bar').box];
+  expect(second.x - (first.x + first.w)).toBe(2);
+  expect(bars.map(({ goesOn }) => goesOn)).toEqual([false, true]);
+});
+
+test('a bar’s words begin after an arrow that would cross them', () => {
+  const later = [arrow(1, 0, 2, 'a label that is longer than the words')];
+  const { bars, arrows } = laid(role(-1, 1, 'leads'), ...later).drawing;
+  expect(bars[0]?.text.box.x).toBeGreaterThan(must(arrows[0], 'an arrow').from.x);
+});
+
+test('a step’s guide leaves out a label that it passes', () => {
+  const { guides } = laid(arrow(0, 0, 1, 'timestamps'), step(1, 2, 'ready')).drawing;
+  expect(guides.map(({ ys }) => ys)).toEqual([
+    [11, 42],
+    [54, 93],
+  ]);
+});
+
+test('the drawing reaches up to the first column after a moment', () => {
+  const layout = laid(arrow(10, 0, 1, 'a'), arrow(20, 1, 0, 'b'));
+  const reached = (at: number) => layout.placed.filter(({ x }) => x < layout.edgeAt(at)).length;
+  expect([9, 10, 19, 20].map(reached)).toEqual([0, 1, 1, 2]);
+});

@@ -1,0 +1,42 @@
+import type { FlowArrow } from '../../../model/flow.ts';
+import type { Column, ToldFlow } from './columns.ts';
+
+/** A message between two stores that takes 100 µs. */
+export function message(
+  at: number,
+  from: number,
+  to: number,
+  what: string,
+  more: Partial<FlowArrow> = {},
+): FlowArrow {
+  return {
+    ...{ at, dueAt: at + 100, timer: '', seq: at, from: `store-${from}`, to: `store-${to}` },
+    ...{ fate: 'arrives', family: 'raft', content: { what, of: [], name: what, facts: [] }, count: 1 },
+    ...more,
+  };
+}
+
+export function arrow(
+  at: number,
+  from: number,
+  to: number,
+  words: string,
+  more: Partial<FlowArrow> = {},
+): Column {
+  const arrows = [{ from, to, message: message(at, from, to, words, more) }];
+  return { is: 'arrows', at, timer: '', words, arrows };
+}
+
+export function role(at: number, lane: number, words: string): Column {
+  return { is: 'role', at, timer: '', lane, words, look: 'role' };
+}
+
+export function step(at: number, lane: number | null, words: string): Column {
+  return { is: 'step', at, timer: '', lane, words, number: 1 };
+}
+
+/** Three lanes, and a command at 0. */
+export function told(...columns: Column[]): ToldFlow {
+  const lanes = [0, 1, 2].map((i) => ({ id: `store-${i}`, name: `Store ${i}` }));
+  return { title: 'You did it', from: 0, lanes, columns };
+}
