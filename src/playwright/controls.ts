@@ -77,7 +77,7 @@ export class Controls {
     if (await offer.isVisible()) await this.click('flow', offer);
     else await this.raftide.show({ view: 'messages' });
     await this.settle();
-    const shown = this.page.locator('[data-view=flow][aria-busy=false], [data-view=spacetime]');
+    const shown = this.page.locator(':is([data-view=flow], [data-view=spacetime])[aria-busy=false]');
     await shown.waitFor({ timeout: this.timeoutMs });
     if ((await shown.getAttribute('data-view')) !== 'flow') return null;
     return shown

@@ -73,8 +73,15 @@ function useDiagramQueries(): void {
   }, [store, controller]);
 }
 
+interface Props {
+  readonly note: string | null;
+  /** A flow may yet take its place. */
+  readonly isBehind: boolean;
+  readonly children?: ReactNode;
+}
+
 /** Processes as lines, messages between them, and for a chosen message what caused it and what it caused. */
-export function AllMessages({ note, children }: { note: string | null; children?: ReactNode }) {
+export function AllMessages({ note, isBehind, children }: Props) {
   const pane = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
   const [hover, setHover] = useState<Hover | null>(null);
@@ -130,6 +137,7 @@ export function AllMessages({ note, children }: { note: string | null; children?
       aria-label={say.spacetime.label}
       className="flex min-h-0 min-w-0 flex-1 flex-col"
       data-view="spacetime"
+      aria-busy={isBehind}
     >
       <MessagesHeader note={note}>{children}</MessagesHeader>
       <ActionsMenu targetAt={(event) => messageAt(event) ?? refUnder(event)}>

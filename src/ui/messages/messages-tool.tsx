@@ -29,7 +29,9 @@ export function MessagesTool() {
       </p>
     );
   if (state.is !== 'drawn' || !hasChoice)
-    return <AllMessages note={state.is === 'too-little' ? words().flow.none : null} />;
+    return (
+      <AllMessages isBehind={state.isBehind} note={state.is === 'too-little' ? words().flow.none : null} />
+    );
   const choice = (
     <Switch
       className="chips"
@@ -43,7 +45,9 @@ export function MessagesTool() {
     />
   );
   return showsAll ? (
-    <AllMessages note={null}>{choice}</AllMessages>
+    <AllMessages isBehind={false} note={null}>
+      {choice}
+    </AllMessages>
   ) : (
     <FlowView {...state}>{choice}</FlowView>
   );

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { ExperimentState } from '../../../model/experiment.ts';
-import type { Flow, FlowSpec } from '../../../model/flow.ts';
+import type { Flow } from '../../../model/flow.ts';
+import type { SimTime } from '../../../model/time.ts';
 import { isImported } from '../../../scenario/document/imported.ts';
 import { designOf } from '../../../scenario/library/design-of.ts';
 import type { EngineCalls } from '../../../worker/protocol.ts';
@@ -16,10 +17,19 @@ const BUDGET_MS = 12;
 /** An experiment of the flow's own looks this far beyond the playhead. */
 const AHEAD_US = 400_000;
 
-/** `none`: nothing was done yet. `too-little`: the last action has no flow worth drawing. */
-export type FlowState =
+/** `none`: nothing was done yet. `too-little`: the last action has no flow worth drawing. `isBehind`: a newer answer is on its way. */
+export type FlowState = { readonly isBehind: boolean } & (
   | { readonly is: 'none' | 'pending' | 'too-little' }
-  | { readonly is: 'drawn'; readonly action: ToldAction; readonly flow: Flow; readonly isBehind: boolean };
+  | { readonly is: 'drawn'; readonly action: ToldAction; readonly flow: Flow }
+);
+
+const PENDING: FlowState = { is: 'pending', isBehind: true };
+
+/** Questions with the same key have the same answer. */
+interface Question<T> {
+  readonly key: string;
+  readonly ask: (engine: EngineCalls) => Promise<T | 'pending'>;
+}
 
 /** The flow of the last action before the playhead. While a newer one is computed, the former one of that action stays. */
 export function useFlow(): FlowState {
@@ -30,21 +40,39 @@ export function useFlow(): FlowState {
     scenario === null || frame === null || episode === null
       ? null
       : tellAction(episode, experiment, { frame, now, marks, design: designOf(scenario), ownWrite });
-  const question = action === null || experiment === null ? null : JSON.stringify(action.spec);
-  const answer = useAnswer(question, commands, async (engine) => {
-    const flow = await engine.flow(action?.spec as FlowSpec, BUDGET_MS);
-    return flow === 'pending' ? flow : { action: action as ToldAction, flow };
-  });
-  if (episode === null) return { is: 'none' };
-  if (action === null) return { is: experiment === null ? 'pending' : 'too-little' };
-  const known = answer?.value.action.spec.from === action.spec.from ? answer : null;
-  if (known === null) return { is: 'pending' };
-  const isCurrent = known.question === question;
-  const told = isCurrent ? action : known.value.action;
-  const { flow } = known.value;
-  return isWorthDrawing(told, flow)
-    ? { is: 'drawn', action: told, flow, isBehind: isAsking || !isCurrent }
-    : { is: 'too-little' };
+  const { answer, isDue } = useAnswer(action && experiment && flowQuestion(action), commands);
+  const isBehind = isAsking || isDue;
+  if (episode === null) return { is: 'none', isBehind };
+  if (action === null) return experiment === null ? PENDING : { is: 'too-little', isBehind };
+  if (answer?.action.spec.from !== action.spec.from) return PENDING;
+  const told = isDue || experiment === null ? answer.action : action;
+  return isWorthDrawing(told, answer.flow)
+    ? { is: 'drawn', action: told, flow: answer.flow, isBehind }
+    : { is: 'too-little', isBehind };
+}
+
+function flowQuestion(action: ToldAction): Question<{ action: ToldAction; flow: Flow | null }> {
+  return {
+    key: JSON.stringify(action.spec),
+    async ask(engine) {
+      const flow = await engine.flow(action.spec, BUDGET_MS);
+      return flow === 'pending' ? flow : { action, flow };
+    },
+  };
+}
+
+function experimentQuestion(
+  { spec, lastAt }: Episode,
+  now: SimTime,
+): Question<{ lastAt: SimTime; state: ExperimentState | null }> {
+  return {
+    key: `${spec.commands.join()} ${now}`,
+    async ask(engine) {
+      const state = await engine.experiment(spec, now, now + AHEAD_US, BUDGET_MS);
+      const isBusy = state?.closedAt === null && !state.hasEnded && state.reached < now + AHEAD_US;
+      return isBusy ? 'pending' : { lastAt, state };
+    },
+  };
 }
 
 /** The sentence's episode. Where a story's written captions tell its commands, there is none, so the flow asks for its own experiment. */
@@ -55,40 +83,33 @@ function useEpisode({ original, scenario, commands, cursor, episode, experiment 
   );
   const now = Math.floor(cursor);
   const scripted = episode === null ? episodeAt(episodes, now) : null;
-  const question = scripted === null ? null : `${scripted.spec.commands.join()} ${now}`;
-  const answer = useAnswer(question, commands, async (engine) => {
-    const { spec, lastAt } = scripted as Episode;
-    const state: ExperimentState | null = await engine.experiment(spec, now, now + AHEAD_US, BUDGET_MS);
-    const isBusy = state?.closedAt === null && !state.hasEnded && state.reached < now + AHEAD_US;
-    return isBusy ? 'pending' : { lastAt, state };
-  });
+  const { answer, isDue } = useAnswer(scripted && experimentQuestion(scripted, now), commands);
   // An imported cluster's clicks have no steps.
   if (isImported(scenario)) return { episode: null, experiment: null, isAsking: false };
   if (scripted === null) return { episode, experiment, isAsking: false };
-  const own = answer?.value.lastAt === scripted.lastAt ? answer.value.state : null;
-  return { episode: scripted, experiment: own, isAsking: answer?.question !== question };
+  return {
+    episode: scripted,
+    experiment: answer?.lastAt === scripted.lastAt ? answer.state : null,
+    isAsking: isDue,
+  };
 }
 
 /** The engine's newest answer for a run with these commands. It asks one question at a time, and again while the answer is `pending`. */
-function useAnswer<T>(
-  question: string | null,
-  commands: UiState['commands'],
-  ask: (engine: EngineCalls) => Promise<T | 'pending'>,
-) {
+function useAnswer<T>(question: Question<T> | null, commands: UiState['commands']) {
   const { controller, crashed } = usePage();
-  const [answer, setAnswer] = useState<{ question: string; commands: object; value: T } | null>(null);
+  const [known, setKnown] = useState<{ key: string; commands: object; answer: T } | null>(null);
   const [turn, setTurn] = useState(0);
   const isAsking = useRef(false);
-  const isDue = question !== null && (answer?.question !== question || answer.commands !== commands);
+  const isDue = question !== null && (known?.key !== question.key || known.commands !== commands);
   useEffect(() => {
     if (!isDue || isAsking.current) return;
     isAsking.current = true;
-    controller.ask(ask).then((value) => {
+    controller.ask(question.ask).then((answer) => {
       isAsking.current = false;
-      // Null: the run was closed.
-      if (value === 'pending') setTurn(turn + 1);
-      else if (value !== null) setAnswer({ question, commands, value });
+      // Null: another run was opened meanwhile, whose question had to wait for this one.
+      if (answer === 'pending' || answer === null) setTurn(turn + 1);
+      else setKnown({ key: question.key, commands, answer });
     }, crashed);
   });
-  return answer?.commands === commands ? answer : null;
+  return { answer: known?.commands === commands ? known.answer : null, isDue };
 }
