@@ -220,7 +220,7 @@ test.each(CASES.slice(0, 3))(
 );
 
 test.each(TEST_ALL ? SEEDS : [storyOf('a-store-dies').seed])(
-  'a story’s own command has a flow, with the dead store and the wait for its timeout (seed %i)',
+  'a story’s own command has a flow, with the dead store and the tick that times out (seed %i)',
   (seed) => {
     const story = storyOf('a-store-dies', { seed });
     const engine = acted(story, 0, () => [], 6.2 * S);
@@ -229,7 +229,7 @@ test.each(TEST_ALL ? SEEDS : [storyOf('a-store-dies').seed])(
     const { columns } = must(found, 'a flow').told;
     expect(columns).toContainEqual(expect.objectContaining({ is: 'role', words: 'down' }));
     expect(columns).toContainEqual(
-      expect.objectContaining({ is: 'wait', lines: [expect.any(String), 'Raft tick'] }),
+      expect.objectContaining({ is: 'step', number: 2, timer: expect.stringMatching(/tick$/) }),
     );
   },
 );
@@ -250,6 +250,20 @@ test('an unfinished flow shows the steps that are expected, and a disaster gives
     'a flow',
   );
   expect(isWorthDrawing(lost.action, lost.flow)).toBe(false);
+});
+
+test('a transaction has no flow, since the workload’s messages would be drawn among its own', () => {
+  const story = storyOf('txn-follow');
+  const { at } = must(
+    story.commands.find((command) => 'txn' in command),
+    'a statement',
+  );
+  expect(
+    flowAt(
+      acted(story, 0, () => [], at + 20 * MS),
+      story,
+    ),
+  ).toBeNull();
 });
 
 test('a visitor’s key is text in Mermaid', () => {

@@ -61,6 +61,12 @@ test('a poll follows from the subject’s Raft messages, not from another Region
   expect(chosen(timer(4, 1, 'b', 'poll'), others)).toEqual([2, 3]);
 });
 
+test('a chain of causes ends at the workload’s transaction, although that names the subject’s Region', () => {
+  const entries = [{ index: 9, conf: null, data: { type: 'txn' } }];
+  const others = [sent(1, 0, 'client>pd', 'pd.tso-request'), raft(2, 1, 'a>b', 'MsgApp', { entries })];
+  expect(chosen(sent(3, 2, 'b>c', 'step'), others)).toEqual([3]);
+});
+
 test('a tick sends much, of which only what names the subject is drawn', () => {
   const others = [sent(2, 1, 'a>b', 'other'), sent(3, 1, 'a>b', 'ours', { region: 4 })];
   expect(chosen(timer(1, 0, 'a', 'tick'), others)).toEqual([3]);

@@ -53,7 +53,7 @@ class Choice {
   private readonly effects = new Map<number, Handled[]>();
   private readonly partsBySeq = new Map<number, readonly Part[]>();
   private readonly all: readonly Part[];
-  /** Those that name the subject, without the workload's and the clock's. */
+  /** Those that name the subject, without the clock's and a leader's regular report. */
   private readonly news: readonly Part[];
   private readonly chosen = new Set<Part>();
   private readonly visited = new Set<number>();
@@ -71,7 +71,9 @@ class Choice {
       else siblings.push(item);
     }
     this.all = items.flatMap((item) => this.partsIn(item));
-    this.news = this.all.filter((part) => part.names === 'subject' && !part.isRoutine && !part.isLoad);
+    this.news = this.all.filter(
+      (part) => part.names === 'subject' && !part.isRoutine && part.kind !== 'pd.region-heartbeat',
+    );
   }
 
   /** In the order in which they were sent. */

@@ -29,8 +29,6 @@ export interface Part extends Pick<FlowArrow, 'from' | 'to' | 'at' | 'dueAt' | '
   readonly names: 'subject' | 'other-key' | 'other-region' | 'nothing';
   readonly isSilent: boolean;
   readonly isRoutine: boolean;
-  /** The workload's own traffic, and a leader's regular report, name a Region too. */
-  readonly isLoad: boolean;
 }
 
 export function partsOf(item: Handled, subject: Subject): Part[] {
@@ -38,16 +36,17 @@ export function partsOf(item: Handled, subject: Subject): Part[] {
   const { delivery, family, fate } = item.sent;
   const { from, to, sentAt: at, message } = delivery;
   const { kind } = message;
-  const partOf = (content: MessageContent, names: Part['names'], raft: Part['raft']): Part => {
+  const partOf = (content: MessageContent, named: Part['names'], raft: Part['raft']): Part => {
     const label = [content.what, ...content.of].join(' ');
     const isSilent = raft !== null && SILENT.test(label);
     const isOfWorkload = subject.key === null && (family === 'client' || WORKLOAD.test(label));
+    // A transaction's entries and rows name only their Region, but they too are about other keys.
+    const names = isOfWorkload && named !== 'other-region' ? 'other-key' : named;
     const [call] = ['requestId', 'request', 'id'].flatMap((field) => valuesAt(message, field));
     const dueAt = fate === 'waits' ? delivery.dueAt : item.at;
     return {
       ...{ item, kind, from, to, at, dueAt, fate, family, content, label, call, raft, names, isSilent },
       isRoutine: isSilent || ROUTINE.test(kind),
-      isLoad: isOfWorkload || kind === 'pd.region-heartbeat',
     };
   };
   if (kind === 'etcd.raft') {

@@ -22,9 +22,11 @@ export interface ToldAction {
   readonly isFinished: boolean;
 }
 
-/** A streaming cluster's messages name no Region, span or key, so the rule could never choose among them. */
-function isOfStreaming(action: Action): boolean {
-  return 'view' in action || ('process' in action && nodeNumberOf(action.process) !== undefined);
+/** The rule cannot tell a transaction's messages from the workload's, and a streaming cluster's name no Region, span or key. */
+function isBeyondRule(action: Action): boolean {
+  return (
+    'txn' in action || 'view' in action || ('process' in action && nodeNumberOf(action.process) !== undefined)
+  );
 }
 
 /** Null if it can have no flow, such as where the sentence has no steps for it. */
@@ -38,7 +40,7 @@ export function tellAction(
   // A write keeps the sentence's steps through a later click, but the flow is that of the click.
   const all = write?.stepsFrom === episode.lastAt ? write.steps : told.steps;
   const command = episode.commands.at(-1);
-  if (command === undefined || all.length === 0 || isOfStreaming(command)) return null;
+  if (command === undefined || all.length === 0 || isBeyondRule(command)) return null;
   const found = all.flatMap((step) => (step.at === null ? [] : { ...step, at: step.at }));
   const steps = found.map(({ at, record }) => ({ at, ...(record !== undefined && { record }) }));
   return {

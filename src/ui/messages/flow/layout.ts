@@ -74,9 +74,7 @@ export function layoutFlow(
   );
   const shades = placed.flatMap(({ column, x, w }) => {
     if (column.is !== 'wait') return [];
-    const texts = column.lines
-      .slice(0, gaps)
-      .map((line, i) => labelAt(line, x + (w - widthOf(line)) / 2, yOf(i + 0.5)));
+    const texts = column.lines.slice(0, gaps).map((line, i) => labelIn(i, line, x + (w - widthOf(line)) / 2));
     return { box: rect(x, HEAD_PX + 1, w, height - HEAD_PX - 2), look: 'wait', texts };
   });
   const lanes = told.lanes.map(({ name }, i) => ({

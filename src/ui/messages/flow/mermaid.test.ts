@@ -30,3 +30,9 @@ test('messages keep their fates and counts, steps and waits are notes, and what 
 test('a key in the title can neither end its line nor become HTML', () => {
   expect(mermaidOf({ ...told(), title: 'a;<b>\n%%' })).toContain(': a#59;#60;b#62;#10;#37;#37;\n');
 });
+
+test('a flow that has no lane yet is only its title', () => {
+  expect(mermaidOf({ ...told(step(0, null, 'cut')), lanes: [] })).toBe(
+    'sequenceDiagram\n  title You did it\n',
+  );
+});

@@ -8,6 +8,8 @@ function escaped(text: string): string {
 
 /** The steps that have been found and their messages, as a Mermaid sequence diagram. */
 export function mermaidOf({ title, lanes, columns }: ToldFlow): string {
+  // Before its first message a flow may have no lane, and a note needs one.
+  if (lanes.length === 0) return `sequenceDiagram\n  title ${escaped(title)}\n`;
   const ids = lanes.map(({ id }) => id.replaceAll(/\W/g, '_'));
   const everyLane = [...new Set([ids[0], ids.at(-1)])].join();
   const linesOf = (column: Column): string[] => {

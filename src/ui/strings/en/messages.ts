@@ -85,6 +85,7 @@ const subjects: Labels = {
 const timers: Labels = {
   'kv-retry': 'retry timer',
   wake: 'backoff',
+  'user.next': 'think time',
   tick: 'Raft tick',
   'etcd.tick': 'etcd tick',
   'min-ts': 'resolved ts tick',

@@ -97,6 +97,7 @@ export const messagesZh: MessageWords = {
     'etcd.tick': 'etcd tick',
     'kv-retry': '重试定时器',
     wake: '退避',
+    'user.next': '请求间隔',
     'min-ts': 'resolved ts 定时器',
     'merge-check': '合并检查',
   },
