@@ -8,13 +8,13 @@ import type { UiState } from './store.ts';
 /** Sent 40 ms before the playhead. */
 const APPEND: SpaceTimeMessage = {
   ...{ seq: 7, cause: 0, from: 'store-1', to: 'store-2', sentAt: 2_960_000, dueAt: 2_961_000 },
-  ...{ label: 'MsgApp', family: 'raft', shape: 'append', region: 4, bytes: 0, dropped: false },
+  ...{ label: 'MsgApp', family: 'raft', shape: 'request', region: 4, bytes: 0, dropped: false },
 };
 
-/** The times, in ms, that are drawn with the playhead at 3 s in a run that has only this message. */
-async function drawn(state: Partial<UiState>, message = APPEND, cut = false) {
+/** The times, in ms, that are drawn with the playhead at 3 s in a run that has only these messages. */
+async function drawn(state: Partial<UiState>, messages = [APPEND], cut = false) {
   const spaceTime = async (from: number, to: number) => {
-    const pending = message.dueAt >= from ? [message] : [];
+    const pending = messages.filter(({ dueAt }) => dueAt >= from);
     return { from, to, items: [], pending, notes: [], cut };
   };
   const { from, to } = await askDiagram(
@@ -24,16 +24,30 @@ async function drawn(state: Partial<UiState>, message = APPEND, cut = false) {
   return [from / 1_000, to / 1_000];
 }
 
+/** It lies within the shortest span. */
+const RECENT = { ...APPEND, seq: 8, sentAt: 2_998_000, dueAt: 2_999_000 };
+const [SHORTEST, WITH_APPEND] = [
+  [2_991, 3_001],
+  [2_946, 3_006],
+];
+
 test('a paused diagram holds the playhead, and widens until it has a Raft message of the upstream stores', async () => {
-  expect(await drawn({})).toEqual([2_946, 3_006]);
-  expect(await drawn({}, { ...APPEND, from: 'r-store-1' })).toEqual([750, 3_250]);
-  expect(await drawn({}, { ...APPEND, family: 'pd' })).toEqual([750, 3_250]);
-  expect(await drawn({ focus: refTo.region(5), isFocused: true })).toEqual([750, 3_250]);
+  expect(await drawn({}, [APPEND, RECENT])).toEqual(SHORTEST);
+  expect(await drawn({}, [APPEND, { ...RECENT, from: 'r-store-1' }])).toEqual(WITH_APPEND);
+  expect(await drawn({}, [APPEND, { ...RECENT, family: 'pd' }])).toEqual(WITH_APPEND);
+  const narrowed = { focus: refTo.region(4), isFocused: true };
+  expect(await drawn(narrowed, [APPEND, { ...RECENT, region: 5 }])).toEqual(WITH_APPEND);
+});
+
+test('without Raft messages it is the shortest span that has any message', async () => {
+  expect(await drawn({}, [{ ...APPEND, family: 'pd' }])).toEqual(WITH_APPEND);
 });
 
 test('it stops widening at the selected message, or where the piece is cut', async () => {
-  expect(await drawn({ selection: refTo.message(7) }, { ...APPEND, family: 'pd' })).toEqual([2_946, 3_006]);
-  expect(await drawn({}, APPEND, true)).toEqual([2_991, 3_001]);
+  expect(await drawn({ selection: refTo.message(8) }, [APPEND, { ...RECENT, family: 'pd' }])).toEqual(
+    SHORTEST,
+  );
+  expect(await drawn({}, [APPEND], true)).toEqual(SHORTEST);
 });
 
 test('the chart’s range or a chosen span is drawn as it is, and never before the run begins', async () => {

@@ -1,5 +1,5 @@
 import { clusterOf, type RegionId } from '../../model/ids.ts';
-import type { SpaceTime } from '../../model/spacetime.ts';
+import type { SpaceTime, SpaceTimeMessage } from '../../model/spacetime.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { EngineCalls } from '../../worker/protocol.ts';
 import { messageOf, regionOf } from '../base/refs.ts';
@@ -25,27 +25,29 @@ export async function askDiagram(engine: Pick<EngineCalls, 'spaceTime'>, state: 
     return engine.spaceTime(from, from + spanUs, region);
   };
   if (diagram.spanUs !== null || playing) return around(diagram.spanUs ?? LEAST_US.playing);
-  let piece = await around(LEAST_US.paused);
-  for (const spanUs of SPANS_US.filter((us) => us > LEAST_US.paused)) {
-    if (piece.cut || hasExchange(piece, region, state)) break;
-    piece = await around(spanUs);
+  // A cluster of one store has no Raft messages, and the longest span would leave no room for a label.
+  let firstWithAny: SpaceTime | null = null;
+  for (const spanUs of SPANS_US.filter((us) => us >= LEAST_US.paused)) {
+    const piece = await around(spanUs);
+    if (piece.cut || hasExchange(piece, region, state)) return piece;
+    if (messagesOf(piece).some(({ dueAt }) => dueAt <= cursor)) firstWithAny ??= piece;
   }
-  return piece;
+  return firstWithAny ?? around(LEAST_US.paused);
+}
+
+function messagesOf({ items, pending }: SpaceTime): SpaceTimeMessage[] {
+  return [...items.flatMap(({ message }) => message ?? []), ...pending];
 }
 
 /** Whether the piece has the message that the visitor went to, or the whole of a Raft message between upstream stores. */
-function hasExchange(
-  { from, items, pending }: SpaceTime,
-  region: RegionId,
-  { cursor, selection }: UiState,
-): boolean {
-  return [...items.flatMap(({ message }) => message ?? []), ...pending].some((message) => {
+function hasExchange(piece: SpaceTime, region: RegionId, { cursor, selection }: UiState): boolean {
+  return messagesOf(piece).some((message) => {
     if (message.seq === messageOf(selection) || message.dueAt === cursor) return true;
     const isRaft = message.family === 'raft' && clusterOf(message.from) === 'upstream';
     return (
       isRaft &&
       (region === 0 || message.region === region) &&
-      message.sentAt >= from &&
+      message.sentAt >= piece.from &&
       message.dueAt <= cursor
     );
   });
