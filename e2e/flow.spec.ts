@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { axeOn } from './axe.ts';
 import { demoOn } from './demo.ts';
 import { act, expect, linkOf, momentOf, open, openAt, seek, test } from './helpers.ts';
+import { badLabels } from './labels.ts';
 
 const flow = (page: Page) => page.locator('[data-view=flow]');
 const arrow = (page: Page, name: string | RegExp) => flow(page).getByRole('button', { name });
@@ -62,9 +63,22 @@ test('a link opens the flow of a story’s own command, which scrolls on a phone
   await expect(flow(page).getByText('Store 3', { exact: true })).toBeInViewport({ ratio: 1 });
 });
 
+test('on a phone the button of the flow leaves a step the room for its time', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openAt(page, 'a-store-dies', '2s');
+  await page.getByRole('button', { name: /^Move leader/ }).click();
+  await page.evaluate(() => window.raftide.pause());
+  await seek(page, '2.008s');
+  await expect(page.locator('.story-steps p')).toContainText('it takes fresh timestamps');
+  await expect(page.locator('.story-steps p b')).toBeInViewport({ ratio: 0.8 });
+  await page.locator('[data-flow-offer]').click();
+  await expect(arrow(page, /campaign now$/)).toBeAttached();
+});
+
 test('the driver opens the flow of a command that a written caption tells', async ({ page }) => {
   const demo = await demoOn(page, '#/first-light?t=8.3s');
   expect(await demo.flow()).toContainEqual(expect.stringMatching(/^Store \d → Store \d: campaign now$/));
+  expect(await badLabels(page)).toEqual([]);
   await demo.seek('0s');
   expect(await demo.flow()).toBeNull();
 });

@@ -1,4 +1,4 @@
-import { ArrowDownUp, Pause, Play, RotateCcw } from 'lucide-react';
+import { Pause, Play, RotateCcw } from 'lucide-react';
 import { memo, Suspense } from 'react';
 import type { ReactNode } from 'react';
 import { formatMoment } from '../../model/time.ts';
@@ -86,8 +86,25 @@ const Speed = memo(function Speed({ rate, now, own }: { rate: number; now: numbe
   );
 });
 
+interface Sentence {
+  readonly state: UiState;
+  readonly narrative: Narrative;
+}
+
+/** Opens the flow of the visitor's last action. */
+export function FlowOffer({ state, narrative }: Sentence) {
+  const { controller } = usePage();
+  const hasFlow = state.episode?.isMine === true && narrative.steps.length > 0;
+  if (!hasFlow || !hasDock(state) || state.tool === 'messages') return null;
+  return (
+    <button type="button" className="btn" data-flow-offer="" onClick={() => showView(controller, 'messages')}>
+      {say.dock.tools.messages}
+    </button>
+  );
+}
+
 /** What can be done about the sentence: break its rule, skip its slow motion, see it again, or take it back. */
-export function Offers({ state, narrative }: { state: UiState; narrative: Narrative }) {
+export function Offers({ state, narrative, withFlow = true }: Sentence & { withFlow?: boolean }) {
   const { controller } = usePage();
   const hasOpened = useHasOpened();
   const { episode, frame, embed } = state;
@@ -105,21 +122,7 @@ export function Offers({ state, narrative }: { state: UiState; narrative: Narrat
             {words.compareWays}
           </button>
         )}
-      {episode?.isMine === true &&
-        narrative.steps.length > 0 &&
-        hasDock(state) &&
-        state.tool !== 'messages' && (
-          <button
-            type="button"
-            className="btn"
-            data-flow-offer=""
-            aria-label={say.dock.tools.messages}
-            onClick={() => showView(controller, 'messages')}
-          >
-            <ArrowDownUp size={14} aria-hidden="true" />
-            <span>{say.dock.tools.messages}</span>
-          </button>
-        )}
+      {withFlow && <FlowOffer state={state} narrative={narrative} />}
       {episode?.isMine === true && (
         <button type="button" className="btn" onClick={() => void undoEpisode(controller, episode)}>
           {words.undo}
