@@ -63,7 +63,14 @@ export type ExhibitAnswer = Result<Shown>;
 
 /** A piece of long work that another thread can do: plain data there and back. */
 export type Task =
-  FuzzTask | SweepTask | ExhibitTask | HuntTask | LayoutTask | PointTask | RaftBenchTask | InspectTask;
+  | FuzzTask
+  | SweepTask
+  | ExhibitTask
+  | HuntTask
+  | LayoutTask
+  | PointTask
+  | RaftBenchTask
+  | InspectTask;
 export type AnswerOf<T extends Task> = T extends FuzzTask
   ? FuzzReport
   : T extends RaftBenchTask

@@ -21,7 +21,9 @@ export type RunCondition =
 
 /** A condition as programs give it: its text, or an object in which the limit of a lag may be a text such as `'1.5s'`. */
 export type Condition =
-  string | RunCondition | { readonly on: 'lag'; readonly of: WatchedLag; readonly aboveMs: string };
+  | string
+  | RunCondition
+  | { readonly on: 'lag'; readonly of: WatchedLag; readonly aboveMs: string };
 
 /** Null where a text cannot be read. */
 export function readCondition(given: Condition): RunCondition | null {

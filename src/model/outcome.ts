@@ -164,7 +164,14 @@ export interface Gap {
  * - `disaster`, `switchover`: until the application was served downstream.
  */
 export type GapCause =
-  'silence' | 'wait' | 'no-majority' | 'no-leader' | 'refused' | 'client' | 'disaster' | 'switchover';
+  | 'silence'
+  | 'wait'
+  | 'no-majority'
+  | 'no-leader'
+  | 'refused'
+  | 'client'
+  | 'disaster'
+  | 'switchover';
 
 /** What a changefeed or a materialized view has delivered. */
 export interface Delivery {

@@ -88,7 +88,8 @@ export interface Report {
   readonly recovery: RecoveryReport | null;
   /** How far the rehearsal of a plan has come; null in any other run. `realS`: until its last step, on the real cluster's clock. */
   readonly rehearsal:
-    (Omit<RehearsalProgress, 'lastAt'> & { readonly realS: number; readonly plan: RehearsalSpec }) | null;
+    | (Omit<RehearsalProgress, 'lastAt'> & { readonly realS: number; readonly plan: RehearsalSpec })
+    | null;
   /** One for each streaming cluster; null without any. */
   readonly streaming: readonly StreamReport[] | null;
   /** One for each `reads` workload; null without any. */

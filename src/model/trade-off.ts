@@ -93,7 +93,8 @@ interface FigureRange {
 
 /** Why a line shows no effect. The range is that of the figure that moves most: of the two shown if `undecided`, else of all. */
 export type Flatness =
-  { readonly is: 'unmeasured' | 'identical' } | (FigureRange & { readonly is: 'otherFigure' | 'undecided' });
+  | { readonly is: 'unmeasured' | 'identical' }
+  | (FigureRange & { readonly is: 'otherFigure' | 'undecided' });
 
 /** Null if a run is not fine, or one of the `shown` figures moves beyond chance. */
 export function flatnessOf(line: readonly Omit<PointResult, 'why'>[], shown: FigurePair): Flatness | null {

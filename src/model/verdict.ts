@@ -18,7 +18,15 @@ export interface Caveat {
   readonly size: number;
   /** `findings`: how often the check would have been violated. */
   readonly unit:
-    'keys' | 'rows' | 'changes' | 'writes' | 'transactions' | 'answers' | 'findings' | 'commands' | 'runs';
+    | 'keys'
+    | 'rows'
+    | 'changes'
+    | 'writes'
+    | 'transactions'
+    | 'answers'
+    | 'findings'
+    | 'commands'
+    | 'runs';
   /** The first {@link KEYS_NAMED_MAX} keys that it concerns, in key order. */
   readonly keys: readonly string[];
   readonly says: CaveatStatement;

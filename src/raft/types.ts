@@ -220,7 +220,11 @@ export type ProposeResult =
 
 /** Whether a snapshot was asked for, or why not: raft-rs drops such requests in these cases. */
 export type SnapshotRequestResult =
-  'ok' | 'dropped-leader' | 'dropped-no-leader' | 'dropped-pending' | 'dropped-old-term';
+  | 'ok'
+  | 'dropped-leader'
+  | 'dropped-no-leader'
+  | 'dropped-pending'
+  | 'dropped-old-term';
 
 /** Severity of a log line. */
 export type LogLevel = 'debug' | 'info' | 'warn' | 'error' | 'fatal';

@@ -16,7 +16,8 @@ export function relayingRowOf(world: World, { id, leader, stores }: RegionRow): 
     );
   const reads = stores.flatMap((store) => {
     const read = world.process(storeProcess(store)).lanes.get('log-read')?.first()?.work as
-      LogRead | undefined;
+      | LogRead
+      | undefined;
     if (read?.region !== id || read.fetch.relay === undefined) return [];
     return { store, first: read.fetch.low, last: read.fetch.high - 1 };
   });

@@ -6,7 +6,15 @@ export interface Plot {
   /** `raw`: keys of RawKV. `bank`: transactions on accounts. `tables`: also other tables, and schema changes. */
   readonly data: readonly ('raw' | 'bank' | 'lists' | 'tables')[];
   readonly target:
-    'none' | 'cluster' | 'both-ways' | 'mysql' | 'canal' | 'open' | 'files' | 'views' | 'blackhole';
+    | 'none'
+    | 'cluster'
+    | 'both-ways'
+    | 'mysql'
+    | 'canal'
+    | 'open'
+    | 'files'
+    | 'views'
+    | 'blackhole';
   readonly ending?: 'switchover' | 'restore' | 'undo' | 'flashback' | 'redo';
   /** The topics of the rules that can matter in it, besides those of Raft and Regions. */
   readonly topics: readonly GroupId[];

@@ -11,10 +11,21 @@ export const REGION_CHANGES = [
   'conf-change',
 ] as const;
 type TxnEntryKind =
-  'prewrite' | 'commit' | 'rollback' | 'lock' | 'unlock' | 'heart-beat' | 'check-txn-status';
+  | 'prewrite'
+  | 'commit'
+  | 'rollback'
+  | 'lock'
+  | 'unlock'
+  | 'heart-beat'
+  | 'check-txn-status';
 /** What a log entry does. A leader begins its term with an `empty` one. */
 export type EntryKind =
-  'empty' | 'write' | 'compact-log' | 'flashback' | TxnEntryKind | (typeof REGION_CHANGES)[number];
+  | 'empty'
+  | 'write'
+  | 'compact-log'
+  | 'flashback'
+  | TxnEntryKind
+  | (typeof REGION_CHANGES)[number];
 
 /** Raft on one store: roles, the log, snapshots, reads under a lease. */
 export type RaftEvent =

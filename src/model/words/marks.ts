@@ -12,7 +12,11 @@ export type MarkSentences = {
 };
 
 export type MarkStatement =
-  StatementOf<MarkSentences> | ActionStatement | FaultStatement | RefusalStatement | ViolationStatement;
+  | StatementOf<MarkSentences>
+  | ActionStatement
+  | FaultStatement
+  | RefusalStatement
+  | ViolationStatement;
 
 export const markWords: WordsFor<MarkSentences> = {
   'mark.healed': (fault) => `healed: ${fault}`,

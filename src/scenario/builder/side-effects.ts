@@ -6,7 +6,12 @@ import { loadOf } from './load.ts';
 
 /** What an edit has done beyond what was asked. The page has a sentence for each. */
 export type SideEffect =
-  'bank-chosen' | 'bank-added' | 'readers-moved' | 'readers-widened' | 'commands-dropped' | 'clients-moved';
+  | 'bank-chosen'
+  | 'bank-added'
+  | 'readers-moved'
+  | 'readers-widened'
+  | 'commands-dropped'
+  | 'clients-moved';
 
 export function sideEffectOf(edit: Edit, before: ScenarioDoc, after: ScenarioDoc): SideEffect | null {
   if (edit.do === 'loseCity' && after.cluster.clientAz !== before.cluster.clientAz) return 'clients-moved';

@@ -147,7 +147,13 @@ export interface EtcdFailed extends Message {
 }
 
 export type EtcdRequest =
-  EtcdGrant | EtcdKeepAlive | EtcdRevoke | EtcdTxn | EtcdRange | EtcdWatch | EtcdWatchCancel;
+  | EtcdGrant
+  | EtcdKeepAlive
+  | EtcdRevoke
+  | EtcdTxn
+  | EtcdRange
+  | EtcdWatch
+  | EtcdWatchCancel;
 
 export type EtcdResponse =
   | EtcdGrantResponse

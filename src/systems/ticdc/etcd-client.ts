@@ -8,7 +8,14 @@ import type { CaptureContext } from './capture-context.ts';
 export type Purpose =
   | {
       readonly for:
-        'grant' | 'register' | 'load' | 'keep-alive' | 'campaign' | 'resign' | 'revoke' | 'create';
+        | 'grant'
+        | 'register'
+        | 'load'
+        | 'keep-alive'
+        | 'campaign'
+        | 'resign'
+        | 'revoke'
+        | 'create';
     }
   | {
       readonly for: 'status';

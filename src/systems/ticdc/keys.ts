@@ -18,7 +18,13 @@ export interface CaptureRecord {
 
 /** `removed` is never stored: the keys are gone then. */
 export type ChangefeedState =
-  'normal' | 'warning' | 'pending' | 'stopped' | 'failed' | 'finished' | 'removed';
+  | 'normal'
+  | 'warning'
+  | 'pending'
+  | 'stopped'
+  | 'failed'
+  | 'finished'
+  | 'removed';
 
 /** In the other states it has no processors. */
 export function isRunning(state: string): boolean {

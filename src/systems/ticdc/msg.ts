@@ -163,5 +163,10 @@ export interface DispatchTableResponse extends AgentHeader {
 export type OwnerToAgent = Heartbeat | DispatchTable;
 export type AgentToOwner = HeartbeatResponse | DispatchTableResponse;
 export type ConsoleMessage =
-  CreateChangefeed | ResignOwner | MoveSpan | SetChangefeed | UpdateChangefeed | DrainCapture;
+  | CreateChangefeed
+  | ResignOwner
+  | MoveSpan
+  | SetChangefeed
+  | UpdateChangefeed
+  | DrainCapture;
 export type TicdcMessage = ConsoleMessage | OwnerToAgent | AgentToOwner;

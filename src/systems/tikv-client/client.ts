@@ -151,7 +151,11 @@ export class TikvClient {
 
   private take(from: ProcessId, message: Message, host: ClientHost, ctx: Context): boolean {
     const incoming = message as
-      ScanRegionsResponse | TsoResponse | PdNotLeader | GetMembersResponse | KvHealthResponse;
+      | ScanRegionsResponse
+      | TsoResponse
+      | PdNotLeader
+      | GetMembersResponse
+      | KvHealthResponse;
     switch (incoming.kind) {
       case 'pd.scan-regions-response': {
         const startKey = from === this.pdLink.member ? this.pdLink.endScan(incoming.id) : null;

@@ -20,7 +20,14 @@ export type { BankSpec, CounterSpec, LocksSpec, MixedSpec, YcsbSpec };
 
 /** The same shapes as a scenario document's workloads. */
 export type WorkloadSpec =
-  CounterSpec | LocksSpec | MixedSpec | YcsbSpec | BankSpec | RangesSpec | AppendSpec | JournalSpec;
+  | CounterSpec
+  | LocksSpec
+  | MixedSpec
+  | YcsbSpec
+  | BankSpec
+  | RangesSpec
+  | AppendSpec
+  | JournalSpec;
 
 /** Every kind of workload there is: one file, one line here. */
 export function makeWorkload(spec: WorkloadSpec, place: WorkloadPlace): Workload {

@@ -27,7 +27,8 @@ export class Output {
 
 /** Of a log, an epoch is only named until the reader has fetched it. */
 export type InputItem =
-  ChannelItem | { readonly is: 'object'; readonly path: string; readonly changes: number };
+  | ChannelItem
+  | { readonly is: 'object'; readonly path: string; readonly changes: number };
 
 /** What waits in front of an actor, whether it comes from a channel, a log or a snapshot. */
 export class Input {

@@ -348,4 +348,9 @@ export type TxnResponse =
   | KvTxnHeartBeatResponse;
 
 export type TxnMessage =
-  TxnReadMessage | TxnCommandMessage | TxnResponse | KvHealth | KvDetect | KvDetectResponse;
+  | TxnReadMessage
+  | TxnCommandMessage
+  | TxnResponse
+  | KvHealth
+  | KvDetect
+  | KvDetectResponse;
