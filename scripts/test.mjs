@@ -176,8 +176,7 @@ async function quickSteps() {
 
 /** The project `node` has every file. The other two only add that the page needs no Node, and the engine no DOM either. */
 async function longSteps() {
-  const prettier = 'node_modules/prettier/bin/prettier.cjs';
-  await staticCheck('format', prettier, '--check', '--cache', '--log-level', 'warn', '.');
+  await staticCheck('format', 'node_modules/oxfmt/bin/oxfmt', '--check');
   await lint('--type-aware');
   await types('engine');
   await types('app');

@@ -1,6 +1,5 @@
-import path from 'node:path';
-import { format, resolveConfig } from 'prettier';
-import { root } from '../sources.mjs';
+import { format } from 'oxfmt';
+import { readSource } from '../sources.mjs';
 import { actionsPage } from './actions.ts';
 import { checksPage } from './checks.ts';
 import { commandsPage } from './commands.ts';
@@ -28,10 +27,15 @@ const WRITERS = {
   glossary: glossaryPage,
 };
 
+async function formatted(file: string, text: string): Promise<string> {
+  const { code, errors } = await format(file, text, JSON.parse(readSource('.oxfmtrc.json')));
+  if (errors[0] !== undefined) throw new Error(`${file}: ${errors[0].message}`);
+  return code;
+}
+
 /** It is formatted, so that the lint leaves it as it is. */
 function generated(file: string, write: () => string | Promise<string>) {
-  const filepath = path.join(root, file);
-  return { file, text: async () => format(await write(), { ...(await resolveConfig(filepath)), filepath }) };
+  return { file, text: async () => formatted(file, await write()) };
 }
 
 /** The generated pages, each with its path from the project's root. */
