@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process';
+import { writeFileSync } from 'node:fs';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { test as base } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { TOOLS } from '../src/scenario/link/viewpoint.ts';
 import type { ToolId } from '../src/scenario/link/viewpoint.ts';
 import { dock as words } from '../src/ui/strings/en/dock.ts';
 import { partOf } from '../tests/matrix.ts';
-import { expect, open, freshTest as test } from './helpers.ts';
+import { endVisit, expect, freshTest, open, save, test } from './helpers.ts';
 import { BROWSERS } from './other-browsers.ts';
 import type { Tab } from './other-browsers.ts';
 import { BROWSER_STORIES } from './stories.ts';
@@ -91,13 +92,65 @@ function fingerprintInNode(link: string, until: string): string {
   return JSON.parse(execFileSync(process.execPath, args, { encoding: 'utf8' })).fingerprint;
 }
 
+async function expectFirstVisitToShareItsRun(tab: Tab): Promise<void> {
+  await expect.poll(() => caption(tab)).not.toBe('');
+  const at = () => tab.evaluate(async () => (await window.raftide.frame())?.at ?? 0);
+  await expect.poll(at).toBeGreaterThan(await at());
+
+  // The first link needs a script that is not yet fetched, and WebKit allows copying only during the click.
+  await tab.click('Copy link');
+  let answer: string | undefined;
+  await expect
+    .poll(async () => {
+      const text = await tab.evaluate(() => document.body.innerText);
+      return (answer = /Link copied|does not allow copying/.exec(text)?.[0]);
+    })
+    .toBeDefined();
+  expect(answer).toBe('Link copied');
+
+  await seek(tab, '3s');
+  expect(await tab.evaluate(async () => (await window.raftide.do('kill process=store-1')).ok)).toBe(true);
+  const { fingerprint } = await seek(tab, '3.6s');
+  await expect.poll(() => caption(tab)).toMatch(/store 1/i);
+  // The link goes into the address bar as well as to the clipboard.
+  await tab.click('Copy link');
+  await expect.poll(() => tab.evaluate(() => location.hash)).toContain('t=3.6s');
+  expect(await trouble(tab)).toBe('');
+
+  const link = await tab.evaluate(() => location.href);
+  await visit(tab, link);
+  expect(await tab.evaluate(async () => (await window.raftide.frame())?.fingerprint)).toBe(fingerprint);
+  expect(fingerprintInNode(link, '3.6s')).toBe(fingerprint);
+  expect(await trouble(tab)).toBe('');
+}
+
+const LESSON = '#/design/undo/3';
+
+async function saveLesson(page: Page, file: string): Promise<void> {
+  await open(page, LESSON);
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await page.getByRole('button', { name: /^Share/ }).click();
+  writeFileSync(file, await save(page, 'Save as one HTML file'));
+  await endVisit(page);
+}
+
+async function expectLessonToPlay(tab: Tab, file: string): Promise<void> {
+  await visit(tab, pathToFileURL(file).href);
+  await expect.poll(() => tab.evaluate(() => document.querySelector('[data-stop="1"]') !== null)).toBe(true);
+  await tab.click('Read the changes');
+  await expect.poll(() => caption(tab)).toContain('the inverse');
+  // The report is in a module that the engine loads on demand.
+  expect((await seek(tab, '7s')).fingerprint).toBe(fingerprintInNode(LESSON, '7s'));
+  expect(await trouble(tab)).toBe('');
+}
+
 for (const browser of BROWSERS)
-  base.describe(browser.name, () => {
-    base.skip(
+  test.describe(browser.name, () => {
+    test.skip(
       !browser.installed && process.env['NEEDS_PROGRAMS'] === undefined,
       `${browser.name} is not installed (Debian: ${browser.packages})`,
     );
-    const inTab = base.extend<{ tab: Tab }>({
+    const inTab = test.extend<{ tab: Tab }>({
       tab: async ({ baseURL }, provide, testInfo) => {
         const tab = await browser.open(testInfo.outputPath('home'));
         try {
@@ -109,67 +162,15 @@ for (const browser of BROWSERS)
       },
     });
 
-    test('a lesson that was saved as one file plays from disk', async ({ page }, info) => {
-      test.slow();
-      await open(page, '#/design/undo/3');
-      await page.getByRole('button', { name: 'Menu' }).click();
-      await page.getByRole('button', { name: /^Share/ }).click();
-      const saving = page.waitForEvent('download');
-      await page.getByRole('button', { name: 'Save as one HTML file' }).click();
-      const file = info.outputPath('lesson.html');
-      await (await saving).saveAs(file);
-      await page.close();
-      const tab = await browser.open(info.outputPath('home'));
-      try {
-        await visit(tab, pathToFileURL(file).href);
-        await expect
-          .poll(() => tab.evaluate(() => document.querySelector('[data-stop="1"]') !== null))
-          .toBe(true);
-        await tab.click('Read the changes');
-        await expect.poll(() => caption(tab)).toContain('the inverse');
-        // The report is in a module that the engine loads on demand.
-        expect((await seek(tab, '7s')).fingerprint).toBe(fingerprintInNode('#/design/undo/3', '7s'));
-        expect(await trouble(tab)).toBe('');
-      } finally {
-        await tab.close();
-      }
-    });
-
+    // Starting a browser costs more than either check, so they share one.
     inTab(
-      'a first visit plays, takes an action, and shares a link that opens as in Node',
-      async ({ tab }) => {
+      'a first visit shares a link that opens as in Node, and a saved lesson plays from disk',
+      async ({ tab, page }, info) => {
         inTab.slow();
-        await expect.poll(() => caption(tab)).not.toBe('');
-        const at = () => tab.evaluate(async () => (await window.raftide.frame())?.at ?? 0);
-        await expect.poll(at).toBeGreaterThan(await at());
-
-        // The first link needs a script that is not yet fetched, and WebKit allows copying only during the click.
-        await tab.click('Copy link');
-        let answer: string | undefined;
-        await expect
-          .poll(async () => {
-            const text = await tab.evaluate(() => document.body.innerText);
-            return (answer = /Link copied|does not allow copying/.exec(text)?.[0]);
-          })
-          .toBeDefined();
-        expect(answer).toBe('Link copied');
-
-        await seek(tab, '3s');
-        expect(await tab.evaluate(async () => (await window.raftide.do('kill process=store-1')).ok)).toBe(
-          true,
-        );
-        const { fingerprint } = await seek(tab, '3.6s');
-        await expect.poll(() => caption(tab)).toMatch(/store 1/i);
-        // The link goes into the address bar as well as to the clipboard.
-        await tab.click('Copy link');
-        await expect.poll(() => tab.evaluate(() => location.hash)).toContain('t=3.6s');
-        expect(await trouble(tab)).toBe('');
-
-        const link = await tab.evaluate(() => location.href);
-        await visit(tab, link);
-        expect(await tab.evaluate(async () => (await window.raftide.frame())?.fingerprint)).toBe(fingerprint);
-        expect(fingerprintInNode(link, '3.6s')).toBe(fingerprint);
-        expect(await trouble(tab)).toBe('');
+        await expectFirstVisitToShareItsRun(tab);
+        const file = info.outputPath('lesson.html');
+        await saveLesson(page, file);
+        await expectLessonToPlay(tab, file);
       },
     );
 
@@ -222,7 +223,7 @@ for (const browser of BROWSERS)
     });
   });
 
-test('the page does without what an iPhone or a page over plain http lacks @full', async ({ page }) => {
+freshTest('the page does without what an iPhone or a page over plain http lacks @full', async ({ page }) => {
   await page.addInitScript(() => {
     for (const name of ['requestIdleCallback', 'cancelIdleCallback']) Reflect.deleteProperty(window, name);
     for (const name of ['clipboard', 'serviceWorker']) Reflect.deleteProperty(Navigator.prototype, name);
@@ -240,7 +241,7 @@ test('the page does without what an iPhone or a page over plain http lacks @full
   await expect(page.getByRole('alertdialog')).toHaveCount(0);
 });
 
-test('a browser that refuses workers gets an error, not an empty stage', async ({ page }) => {
+freshTest('a browser that refuses workers gets an error, not an empty stage', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, 'Worker'));
   await page.goto('./#/design/undo/3');
   await expect(page.getByRole('alertdialog')).toContainText('the worker could not be started');
