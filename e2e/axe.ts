@@ -1,12 +1,29 @@
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
 import { showPixels } from './cheap-page.ts';
 
+const AXE = createRequire(import.meta.resolve('@axe-core/playwright')).resolve('axe-core/axe.min.js');
+
 /** Only violations are described, and in the page itself: it has no frames, for which axe would open a second one. */
 export function axeOn(page: Page): AxeBuilder {
-  const axe = new AxeBuilder({ page }).options({ resultTypes: ['violations'] }).setLegacyMode();
+  // The builder would evaluate all of axe twice for each analysis, so it gets an empty script, and `loadAxe` does the work.
+  const axe = new AxeBuilder({ page, axeSource: ';' })
+    .options({ resultTypes: ['violations'] })
+    .setLegacyMode();
   const analyze = axe.analyze.bind(axe);
-  // On a transparent page, axe would pass any contrast.
-  axe.analyze = () => showPixels(page).then(analyze);
+  axe.analyze = async () => {
+    await loadAxe(page);
+    // On a transparent page, axe would pass any contrast.
+    await showPixels(page);
+    return analyze();
+  };
   return axe;
+}
+
+/** Loads axe into each document that lacks it. */
+async function loadAxe(page: Page): Promise<void> {
+  for (const frame of page.frames())
+    if (!(await frame.evaluate(() => 'axe' in window))) await frame.evaluate(readFileSync(AXE, 'utf8'));
 }
