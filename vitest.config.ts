@@ -1,5 +1,6 @@
 import { defineConfig } from 'vitest/config';
 import { BUNDLE, bundledTests } from './scripts/test/bundle.mjs';
+import { LongFilesFirst } from './scripts/test/order.mjs';
 
 /** The unit tests of `npm test`: each layer by itself, the engine's API, and eleven stories' fingerprints. `npm run test:long` has all others. */
 const QUICK = [
@@ -67,6 +68,7 @@ function bundled(name: string, include: string[], exclude: string[]) {
 export default defineConfig({
   test: {
     maxWorkers: '100%',
+    sequence: { sequencer: LongFilesFirst },
     projects: [
       bundled('quick', QUICK, SLOW),
       bundled('long', ['{src,tests}/**/*.test.{ts,tsx}', 'scripts/**/*.test.mjs'], [...QUICK, ...UNBUNDLED]),
