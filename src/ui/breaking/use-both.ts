@@ -12,7 +12,9 @@ import { isAbout, withAndWithout } from '../../scenario/rules/with-and-without.t
 import type { UiState } from '../state/store.ts';
 
 export type BothState =
-  { readonly share: number } | { readonly both: Both | null } | { readonly error: string };
+  | { readonly share: number }
+  | { readonly both: Both | null }
+  | { readonly error: string };
 
 /** Coming back from a card computes nothing again. */
 let last: { readonly key: unknown; readonly both: Both | null } | null = null;
