@@ -244,6 +244,38 @@ describe('the way to an explanation', () => {
     expect([code, out]).toEqual([1, expect.stringContaining('read-your-writes')]);
     expect(err).toContain('note: the link shows this run without R-NO-EARLY-VOTE');
   });
+
+  describe.each([
+    ['its own story', '#/hlc-split?break=R-RMT-SPLIT'],
+    ['another story', '#/first-light?break=R-RMT-SPLIT'],
+  ])('a link with a broken rule and %s', (_, link) => {
+    const broken = ['hlc-split', '--off', 'R-RMT-SPLIT'];
+    const printed = async (...args: string[]) => {
+      const { code, out } = await cli([...args, '--until', '0.2s'], { real: true });
+      return { code, out: out.replace(/"wallMs":[\d.]+/, '') };
+    };
+
+    test.each([
+      ['--seed', '5'],
+      ['--do', 'at=0.1s get key=a'],
+      ['--on', 'R-RMT-SPLIT'],
+      ['--timers', 'production'],
+    ])('takes --until and %s, in open and in trace', async (...flag) => {
+      const plain = [...(flag[0] === '--on' ? ['hlc-split'] : broken), ...flag];
+      expect(await printed('open', link, ...flag, '--json')).toEqual(
+        await printed('run', ...plain, '--json'),
+      );
+      expect(await printed('trace', link, ...flag)).toEqual(await printed('trace', ...plain));
+    });
+  });
+
+  test('trace shows the violation that open judges', async () => {
+    const args = ['trace', '#/forgotten-lease?break=R-NO-EARLY-VOTE', '--kinds', 'check.violated'];
+    expect(await cli(args, { real: true })).toMatchObject({
+      code: 1,
+      out: expect.stringContaining('read-your-writes'),
+    });
+  });
 });
 
 describe('show and url', () => {

@@ -22,7 +22,8 @@ import { parseScenarioText } from '../scenario/document/parse.ts';
 import { timersOf } from '../scenario/document/timers.ts';
 import { withChanges } from '../scenario/document/variant.ts';
 import { momentWithTimers, withTimers } from '../scenario/document/with-timers.ts';
-import { stagesRace } from '../scenario/rules/index.ts';
+import { GUARDED_RULES, stagesRace } from '../scenario/rules/index.ts';
+import { isAbout, withAndWithout } from '../scenario/rules/with-and-without.ts';
 import { withPathHint } from '../scenario/trade-off/fields.ts';
 import type { Args, FlagSpec } from './args.ts';
 import type { Io } from './io.ts';
@@ -83,9 +84,22 @@ const NO_LINK = { viewpoint: NO_VIEWPOINT, origin: NO_ORIGIN };
 /** Without them a run is the same as far as it goes. */
 const CHANGING_FLAGS = ['--seed', '--set', '--on', '--off', '--do'];
 
+interface LoadOptions {
+  /** A link with `break` gives the run without that rule, which the flags then change. By default it gives its saved scenario. */
+  readonly breaksRule?: boolean;
+  /** The checks that judge a seed of `--nemesis`. */
+  readonly checks?: readonly string[] | undefined;
+}
+
 /** The scenario that `word` names (library id, JSON file, link) with the overrides of the flags. */
-export async function loadSource(word: string, args: Args, io: Io): Promise<Result<Source>> {
-  const found = await find(word, io);
+export async function loadSource(
+  word: string,
+  args: Args,
+  io: Io,
+  { breaksRule = false }: LoadOptions = {},
+): Promise<Result<Source>> {
+  const saved = await find(word, io);
+  const found = saved.ok && breaksRule ? withoutBrokenRule(saved.value, io) : saved;
   if (!found.ok) return found;
   const { droppedSecrets } = found.value;
   if (droppedSecrets !== undefined)
@@ -102,6 +116,17 @@ export async function loadSource(word: string, args: Args, io: Io): Promise<Resu
   const { viewpoint } = timed.value;
   const clicks = clickIndexes(scenario.value.commands, originalOf(timed.value.scenario, viewpoint.clicks));
   return ok({ ...timed.value, scenario: scenario.value, viewpoint: { ...viewpoint, clicks }, origin });
+}
+
+/** A link with `break` shows its run without that rule, or else the rule's story. */
+function withoutBrokenRule(source: Source, io: Io): Result<Source> {
+  const rule = GUARDED_RULES.find(({ id }) => id === source.viewpoint.brokenRule);
+  if (rule === undefined) return ok(source);
+  const isOwn = isAbout(rule, source.scenario);
+  const sides = withAndWithout(rule, (isOwn ? null : libraryDoc(rule.story)) ?? source.scenario);
+  if (!sides.ok) return sides;
+  io.err(`note: the link shows ${isOwn ? 'this run' : rule.story} without ${rule.id}\n`);
+  return ok({ ...source, scenario: sides.value.broken, origin: NO_ORIGIN });
 }
 
 /** The source on the timers of `--timers`. */
@@ -130,10 +155,14 @@ function onTimers(source: Source, args: Args, io: Io): Result<Source> {
 }
 
 /** The scenario of the command line. With `--nemesis` it has all the steps that a sweep adds for its seed, and ends where that does. */
-export async function loadRun(args: Args, io: Io, checks?: readonly string[]): Promise<Result<Source>> {
-  const source = await loadSource(args.positional[0] ?? '', args, io);
+export async function loadRun(args: Args, io: Io, options: LoadOptions = {}): Promise<Result<Source>> {
+  const source = await loadSource(args.positional[0] ?? '', args, io, options);
   if (!source.ok || !args.has('--nemesis')) return source;
-  const trial = runTrial(source.value.scenario, { nemesis: true, checks, keepScenario: true });
+  const trial = runTrial(source.value.scenario, {
+    nemesis: true,
+    checks: options.checks,
+    keepScenario: true,
+  });
   if (!trial.ok) return trial;
   const { failure } = trial.value;
   const played = must(trial.value.scenario, 'the document of a trial');

@@ -56,7 +56,7 @@ async function traceCommand(args: Args, io: Io, parts: Parts): Promise<Result<nu
   if (!kinds.ok) return kinds;
   const checks = readChecks(args.value('--checks'), parts.checks);
   if (!checks.ok) return checks;
-  const source = await loadRun(args, io, checks.value);
+  const source = await loadRun(args, io, { checks: checks.value, breaksRule: true });
   if (!source.ok) return source;
   if (format === 'perfetto' || format === 'shiviz') {
     if (checks.value !== undefined) return fail(`--checks: does not go with --format ${format}`);
