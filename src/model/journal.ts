@@ -55,10 +55,12 @@ export interface Checkpoint {
   readonly ts: Ts;
   /** Its age when it was published. */
   readonly ageUs: number;
+  /** The recent time from one checkpoint to the next; 0 for the first. Only programs that use the package read it. */
+  readonly periodUs: number;
 }
 
 /** The checkpoint's age at `now`. */
-export function lagAt({ at, ageUs }: Checkpoint, now: SimTime): number {
+export function lagAt({ at, ageUs }: Pick<Checkpoint, 'at' | 'ageUs'>, now: SimTime): number {
   return ageUs + Math.max(0, now - at);
 }
 

@@ -42,7 +42,12 @@ export class AgeLog {
     }
     const { ts, ageUs } = reached;
     if (ts === last?.ts && Math.abs(ageUs - lagAt(last, at)) < US_PER_MS) return;
-    steps.push({ at, checkpoint: { at, ts, ageUs } });
+    // The shorter of the last two gaps, because a stall says nothing about the usual period.
+    const periodUs =
+      last === null || last.ts === TS_ZERO || last.ts === ts
+        ? 0
+        : Math.min(at - last.at, last.at - (steps.at(-2)?.at ?? -Infinity));
+    steps.push({ at, checkpoint: { at, ts, ageUs, periodUs } });
   }
 
   /** When it took its first step; Infinity if it has not. */
