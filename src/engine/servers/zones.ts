@@ -37,7 +37,8 @@ function ofZone(zone: ZoneId, world: World): Process[] {
   return [...world.allProcesses()].filter((process) => process.zone === zone && process.kind !== 'client');
 }
 
-/** A disaster takes the upstream cluster, but neither its clients nor captures that stand beside the downstream one. */
+/** A disaster takes every upstream store and member of PD. It spares clients, and any other server that stands beside the downstream cluster. */
 export function endsWithUpstream({ cluster, kind, zone }: Process, scenario: ScenarioDoc): boolean {
-  return cluster === 'upstream' && kind !== 'client' && zone !== scenario.cluster.recovery?.az;
+  if (cluster !== 'upstream' || kind === 'client') return false;
+  return kind === 'store' || kind === 'pd' || zone !== scenario.cluster.recovery?.az;
 }

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { replay, WRITERS } from './testing.ts';
+
+test('a disaster takes the upstream stores and PD in the downstream cluster’s zone too, but no capture there', () => {
+  const { engine, all } = replay({
+    seconds: 2,
+    cluster: {
+      azs: [{ id: 'az-1', name: 'az-1' }],
+      stores: [{ az: 'az-1' }],
+      replicas: 1,
+      captures: [{ az: 'az-1' }],
+      changefeeds: [{ id: 'cf' }],
+      recovery: { az: 'az-1' },
+    },
+    workload: [WRITERS],
+    script: ['1s disaster'],
+  });
+  const running = engine
+    .frame()
+    .processes.filter(({ cluster, health }) => cluster === 'upstream' && health === 'up');
+  expect(new Set(running.map(({ kind }) => kind))).toEqual(new Set(['client', 'etcd', 'capture']));
+  expect([all('client.acked', 0, 1).length > 0, all('client.acked', 1.01)]).toEqual([true, []]);
+});
