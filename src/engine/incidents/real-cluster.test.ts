@@ -72,6 +72,13 @@ test('a client retries for 40 s', () => {
   expect(first('client.failed').s - 3).toSatisfy((s: number) => s > 38 && s <= 41);
 });
 
+test('a write that waited 30 s for a hung disk still has its retries, and is answered after the election', () => {
+  const hang = '2s fault id=f fault=stall-disk process=store-1 io=all';
+  const script = [hang, '3s put key=a value=1', '33s kill process=store-1'];
+  const { first } = replay({ seconds: 60, realClocks: true, script });
+  expect(first('client.acked').s).toBeGreaterThan(3 + 40);
+});
+
 test('a Region’s only replica leads as soon as its store is back', () => {
   const cluster = { stores: [{ az: 'az-1' }], replicas: 1 };
   const script = ['2s kill process=store-1', '3s restart process=store-1'];

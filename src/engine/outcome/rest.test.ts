@@ -58,11 +58,13 @@ test('a write that its client gave up keeps the run from draining', () => {
     untilUs: '60s',
   });
   if (!late.ok) throw new Error(late.error);
+  // A write to a named store is tried only once, so its client gives it up after 30 s.
   const scenario = changed(late.value, [
-    '2.5s fault id=a fault=slow-link from=client-1 to=store-1 addUs=30s',
+    '4s fault id=a fault=slow-link from=client-1 to=store-1 addUs=35s',
+    '4s put key=a value=late store=1',
   ]);
   expect(afterDraining(scenario)).toEqual([true, 0]);
-  expect(recordsOf(scenario).at(-1)?.at).toBeGreaterThan(32.5 * S);
+  expect(recordsOf(scenario).at(-1)?.at).toBeGreaterThan(39 * S);
 });
 
 test('a late command is carried out before the run stops as drained, and is an incident', () => {

@@ -76,6 +76,8 @@ export class Call {
   epoch: RegionEpoch = NO_EPOCH;
   bounds: KeyRange = NOWHERE;
   sentAtUs = 0;
+  /** The time that was left until its caller's deadline when it was sent. */
+  leftUs = 0;
 
   constructor(id: number, caller: number, spec: CallSpec) {
     this.id = id;
@@ -118,6 +120,7 @@ export class Call {
     copy.epoch = this.epoch;
     copy.bounds = this.bounds;
     copy.sentAtUs = this.sentAtUs;
+    copy.leftUs = this.leftUs;
     return copy;
   }
 }

@@ -13,8 +13,8 @@ export interface Caller {
   readonly index: number;
   /** Its number in the trace and in requests, unique in the run. */
   readonly request: number;
-  /** Given up after this moment (monotonic µs); Infinity: never. */
-  readonly deadlineUs: number;
+  /** Given up after this moment (monotonic µs); Infinity: never. It moves on by the time that a call waits for its answer. */
+  deadlineUs: number;
   /** Some attempt of some call may have been carried out though no answer came. */
   undetermined: boolean;
   /** Its calls that are not answered, by id. */

@@ -24,11 +24,11 @@ const ROUTES: ScanRegionsResponse = {
 const BODY: Message = { kind: 'kv.prewrite', bytes: 1 };
 const SECOND = 1_000_000;
 
-/** One operation with two calls, which is over as soon as one of them is given up, as a transaction is. */
-function twoCalls() {
+/** One operation with two calls that have waited for 30 s. It is over as soon as one of them is given up, as a transaction is. */
+function twoCalls(deadlineUs: number) {
   const ctx = new FakeContext('client-1');
   const calls = new Calls();
-  const slot: Caller = { index: 0, request: 1, deadlineUs: 20 * SECOND, undetermined: false, calls: [] };
+  const slot: Caller = { index: 0, request: 1, deadlineUs, undetermined: false, calls: [] };
   const gaveUp: Failure[] = [];
   let lastId = 0;
   const owner: ClientHost = {
@@ -52,22 +52,36 @@ function twoCalls() {
     calls.begin(slot, { encodedKey, body: BODY, readOnly: false, tag: 0, pinned: 0 }, owner, ctx);
   calls.onRoutes(ROUTES, '', owner, ctx);
   expect(ctx.takeSent('store-1')).toHaveLength(2);
-  ctx.nowUs = slot.deadlineUs;
-  return { calls, owner, ctx, gaveUp };
+  ctx.nowUs = 30 * SECOND;
+  return { calls, owner, ctx, gaveUp, slot };
 }
 
 describe('an operation of several calls that ends with the first that is given up', () => {
   it('is given up once when the connection of all breaks after its deadline', () => {
-    const { calls, owner, ctx, gaveUp } = twoCalls();
+    const { calls, owner, ctx, gaveUp } = twoCalls(0);
     calls.onDisconnected('store-1', owner, ctx);
     expect(gaveUp).toEqual([['failure.connection-lost']]);
     expect(calls.size).toBe(0);
   });
 
   it('is given up once when all time out after its deadline', () => {
-    const { calls, owner, ctx, gaveUp } = twoCalls();
+    const { calls, owner, ctx, gaveUp } = twoCalls(0);
     calls.onSweep(owner, ctx);
     expect(gaveUp).toEqual([['failure.timed-out']]);
     expect(calls.size).toBe(0);
+  });
+});
+
+describe('the wait for an answer uses up no retries', () => {
+  it('when the calls time out', () => {
+    const { calls, owner, ctx, gaveUp, slot } = twoCalls(20 * SECOND);
+    calls.onSweep(owner, ctx);
+    expect([gaveUp, slot.deadlineUs]).toEqual([[], 50 * SECOND]);
+  });
+
+  it('when their connection breaks', () => {
+    const { calls, owner, ctx, gaveUp, slot } = twoCalls(20 * SECOND);
+    calls.onDisconnected('store-1', owner, ctx);
+    expect([gaveUp, slot.deadlineUs]).toEqual([[], 50 * SECOND]);
   });
 });

@@ -98,6 +98,7 @@ export class Calls {
     // The answer to an attempt that was given up: its call was cancelled.
     if (call === undefined || call.state !== 'sent' || call.number !== response.call) return false;
     if (call.process !== from && error?.type !== 'StoreNotMatch') return false;
+    refundWait(call, host, ctx);
     if (response.never !== undefined) {
       this.giveUp(call, response.never, host, ctx);
     } else if (error === null) {
@@ -221,7 +222,8 @@ export class Calls {
     call.epoch = region.epoch;
     call.bounds = region;
     call.sentAtUs = ctx.monotonicUs();
-    const { request } = host.callerOf(call.caller);
+    const { request, deadlineUs } = host.callerOf(call.caller);
+    call.leftUs = deadlineUs - call.sentAtUs;
     const message = { request, call: call.number, region: region.id, epoch: region.epoch, ...body };
     host.onSent?.(call, ctx);
     ctx.send(process, choice.fields === undefined ? message : { ...message, ...choice.fields });
@@ -237,6 +239,7 @@ export class Calls {
   }
 
   private onFailedRpc(call: Call, error: Failure, host: ClientHost, ctx: Context): void {
+    refundWait(call, host, ctx);
     this.stores.onSilent(call.store, error[0] === 'failure.timed-out' ? host.client.rpcTimeoutUs : 0, ctx);
     this.onUndetermined(call, error, onRpcFailed(call, this.routes), host, ctx);
   }
@@ -292,6 +295,15 @@ export class Calls {
     const caller = host.callerOf(call.caller);
     caller.calls = caller.calls.length === 1 ? [] : caller.calls.filter((id) => id !== call.id);
   }
+}
+
+/**
+ * Only sleep uses up the budget of retries, not the wait for an answer (client-go: config/retry/backoff.go). So when an attempt ends,
+ * its caller has as much time left as when it was sent. Calls that waited side by side are refunded once.
+ */
+function refundWait({ caller: index, leftUs }: Call, host: ClientHost, ctx: Context): void {
+  const caller = host.callerOf(index);
+  caller.deadlineUs = Math.max(caller.deadlineUs, ctx.monotonicUs() + leftUs);
 }
 
 /**
