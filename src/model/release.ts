@@ -2,7 +2,7 @@
 export const VERSION = '0.8.0';
 
 /** The digest of the stories' recorded runs. `engine/golden/release.test.ts` prints the new one when they change. */
-export const GOLDEN_DIGEST = '1a6b67ba';
+export const GOLDEN_DIGEST = 'f671a502';
 
 /** Each released version with the digest that it had. Links rely on these, so an entry never changes. */
 export const RELEASED: Readonly<Record<string, string>> = {

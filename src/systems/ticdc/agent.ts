@@ -240,7 +240,14 @@ export class Agent {
     }
     if (table === undefined) {
       const key = `${this.changefeed}/${span.id}#${context.ids.next()}`;
-      const fresh = new Table(key, this.changefeed, span, task.checkpoint, this.goal);
+      const fresh = new Table(
+        key,
+        this.changefeed,
+        span,
+        task.checkpoint,
+        this.goal,
+        context.ctx.monotonicUs(),
+      );
       this.tablesBySpan.set(span.id, fresh);
       this.allow(fresh, context);
       fresh.start(context);

@@ -81,6 +81,7 @@ export class Table {
     readonly span: Span,
     private readonly startTs: Ts,
     private readonly goal: Goal,
+    private readonly addedAtUs: number,
   ) {
     this.flushed = startTs;
     this.logged = goal.redo === undefined ? null : new Sorter();
@@ -300,6 +301,7 @@ export class Table {
     const hasRows = sink !== null && sink.inFlight + sink.queued > 0;
     return {
       span: this.span.id,
+      since: this.addedAtUs,
       state,
       checkpoint,
       resolved,
@@ -311,7 +313,7 @@ export class Table {
   }
 
   clone(): Table {
-    const copy = new Table(this.key, this.changefeed, this.span, this.startTs, this.goal);
+    const copy = new Table(this.key, this.changefeed, this.span, this.startTs, this.goal, this.addedAtUs);
     copy.stateNow = this.stateNow;
     copy.kv = this.kv.clone();
     copy.sorter = this.sorter.clone();

@@ -21,6 +21,8 @@ export interface CaptureWaits {
 
 export interface SpanWaits {
   readonly span: string;
+  /** When the capture was given the span. */
+  readonly since: number;
   readonly state: TableState;
   readonly checkpoint: Ts;
   readonly resolved: Ts;

@@ -29,22 +29,18 @@ export function blame(s: Store, cdc: CdcEndpoint, peer: Peer, nowUs: number): He
   const lock = cdc.oldestLock(id);
   if (lock !== null)
     return ['held.transaction-lock', lock.startTs, decodeRawKey(lock.key), nowUs - lock.sinceUs];
-  for (const { stream, capture } of subscriptions) {
-    const { tasks, messages } = cdc.backlog(id, stream);
-    if (messages > 0) return ['held.feed-congested', messages, capture, stillUs];
+  for (const subscription of subscriptions) {
+    const { tasks, messages } = cdc.backlog(id, subscription);
+    if (messages > 0) return ['held.feed-congested', messages, subscription.capture, stillUs];
     if (tasks > 0 && stillUs > 0) return ['held.endpoint-busy', tasks, stillUs];
   }
   return null;
 }
 
-function scanning(
-  cdc: CdcEndpoint,
-  { state, stream, sinceUs }: Downstream,
-  region: RegionId,
-  nowUs: number,
-): Held {
+function scanning(cdc: CdcEndpoint, subscription: Downstream, region: RegionId, nowUs: number): Held {
+  const { state, sinceUs } = subscription;
   const lastsUs = nowUs - sinceUs;
-  const { scansAhead } = cdc.backlog(region, stream);
+  const { scansAhead } = cdc.backlog(region, subscription);
   if (scansAhead >= 0) return ['held.scan-queued', scansAhead, lastsUs];
   return [state === 'uninitialized' ? 'held.waits-for-snapshot' : 'held.scan-running', lastsUs];
 }

@@ -16,7 +16,6 @@ import type { Peer, ReadContinuation } from '../raftstore/peer.ts';
 import type { Store } from '../raftstore/state.ts';
 import type { ObservedCommand, RaftstoreObserver } from '../raftstore/observers.ts';
 import { streamId } from './channel.ts';
-import type { StreamId } from './channel.ts';
 import type { Downstream } from './delegate.ts';
 import { onBatch } from './deltas.ts';
 import { endRegion, unsubscribe } from './end.ts';
@@ -88,13 +87,13 @@ export class CdcEndpoint implements RaftstoreObserver {
   }
 
   /** What else could hold a subscription: tasks of its Region in the FIFO, scans in the queue, messages in its channel. */
-  backlog(region: RegionId, stream: StreamId): Backlog {
+  backlog(region: RegionId, { key, stream }: Downstream): Backlog {
     const { c } = this;
     let tasks = 0;
     for (const each of c.waiting.values()) if (each === region) tasks++;
     return {
       tasks,
-      scansAhead: c.scanQueue.findIndex((scan) => scan.region === region),
+      scansAhead: c.scanQueue.findIndex(({ downstream }) => downstream === key),
       messages: c.channels.waitingFor(stream),
     };
   }

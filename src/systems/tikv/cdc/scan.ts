@@ -13,7 +13,7 @@ import { sizeOf } from '../../../model/value.ts';
 import type { CdcRow, CdcTxnRow } from '../msg.ts';
 import type { KvSnapshot } from '../raftstore/observers.ts';
 import type { Scan } from './delegate.ts';
-import { changesKey, decodeLock, splitVersion } from '../txn-records.ts';
+import { changesKey, decodeLock, decodeWrite, splitVersion } from '../txn-records.ts';
 import type { Lock } from '../txn-records.ts';
 import type { CdcRules } from './rules.ts';
 import { committedRow, oldValueTs, prewriteRow, valueBefore } from './txn-rows.ts';
@@ -141,7 +141,10 @@ export function scanCommits(
     bytes += storageKey.length + record.length;
     if (splitVersion(storageKey).ts <= checkpointTs) return true;
     const row = committedRow(snapshot, storageKey, record);
-    if (row !== null) txns.push(row);
+    if (row === null) return true;
+    txns.push(row);
+    // A long value is read from the default column family, and TiKV charges all that a scan reads (tikv: components/cdc/src/initializer.rs).
+    if (decodeWrite(record).shortValue === null) bytes += sizeOf(row.value);
     return true;
   });
   return { cf: 'write', rows: [], txns, bytes, next };
