@@ -42,10 +42,17 @@ export function isExpired(startTs: Ts, ttlMs: number, nowTs: Ts): boolean {
   return physicalMs(startTs) + ttlMs < physicalMs(nowTs);
 }
 
-/** `12 480 ms · 7`: how a timestamp is written everywhere. */
+/** `12 480 ms · 7`: how the engine and the command line write a timestamp. */
 export function formatTs(ts: Ts): string {
   if (ts === TS_ZERO) return '—';
   if (ts === TS_MAX) return '∞';
   const ms = String(physicalMs(ts)).replace(/\B(?=(\d{3})+$)/g, ' ');
   return `${ms} ms · ${logicalOf(ts)}`;
+}
+
+/** A text with its timestamps as the page writes them, `12 480 · 7`, because the stage has no room for the unit. */
+export function withShortTs(text: string): string {
+  return text.replaceAll(/\b(\d{1,3}(?: \d{3})*) ms(?= · \d)/g, (_, ms: string) =>
+    ms.replaceAll(' ', '\u2009'),
+  );
 }

@@ -24,6 +24,7 @@ import type {
 } from '../model/experiment.ts';
 import type { RegionId } from '../model/ids.ts';
 import type { SimTime } from '../model/time.ts';
+import { withShortTs } from '../model/ts.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../model/trace.ts';
 import { batchEndOf } from '../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
@@ -293,8 +294,9 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
       readings(),
       import('./log-lines.ts'),
     ]);
-    // A line is found by the ids of its processes, and by their names on the page.
-    const inBothNames = (event: TraceEvent) => `${describe(event)}\n${withStageNames(describe(event))}`;
+    // A line is found by the ids of its processes, and by the page's spelling of names and timestamps.
+    const inBothNames = (event: TraceEvent) =>
+      `${describe(event)}\n${withShortTs(withStageNames(describe(event)))}`;
     const search = (wanted: TraceFilter) => this.engine.search(wanted, inBothNames);
     const log = (isFolded ? linesThatMatter : everyLine)(search, filter);
     return {

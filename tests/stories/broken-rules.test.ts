@@ -143,7 +143,7 @@ test('a stale leader is told from the cut to the checkpoint, with the two timest
     'store-1 cdc.resolved',
     'capture-a changefeed.checkpoint',
   ]);
-  expect(misorderedIn(fork)?.join()).toMatch(/^3\s298 ms · 202,3\s498 ms · 1$/);
+  expect(misorderedIn(fork)?.join()).toMatch(/^3\s298 · 202,3\s498 · 1$/);
   expect(tellFork(fork, both).later).toContain('48 keys differ');
 });
 

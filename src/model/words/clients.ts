@@ -130,6 +130,19 @@ export const PROTOCOLS: Readonly<Record<CommitProtocol, string>> = {
   twoPc: 'two-phase commit',
 };
 
+/** The answers that name a version. The command line prints it as a number, and the page as any other timestamp. */
+export function versionWords(spell: (ts: Ts) => string) {
+  return {
+    'answer.written': (ts) => `ok, version ${spell(ts)}`,
+    'answer.read': (value, ts) => `${JSON.stringify(value)}, version ${spell(ts)}`,
+    'answer.not-found': (ts) =>
+      ts === TS_ZERO ? 'not found' : `not found: deleted, or expired, version ${spell(ts)}`,
+    'answer.swapped': (ts) => `swapped, version ${spell(ts)}`,
+    'row.version': (key, value, ts) =>
+      `${key}: ${value === null ? 'not found' : `${JSON.stringify(value)}, version ${spell(ts)}`}`,
+  } satisfies Partial<WordsFor<ClientSentences>>;
+}
+
 export const clientWords: WordsFor<ClientSentences> = {
   'failure.timed-out': 'timed out',
   'failure.connection-lost': 'connection lost',
@@ -176,13 +189,9 @@ export const clientWords: WordsFor<ClientSentences> = {
   'busy.no-timestamps': (why) => `TsoBatchUsedUp: ${why}`,
   'busy.clock-not-set': 'the clock is not set yet',
 
-  'answer.written': (ts) => `ok, version ${ts}`,
-  'answer.read': (value, ts) => `${JSON.stringify(value)}, version ${ts}`,
-  'answer.not-found': (ts) =>
-    ts === TS_ZERO ? 'not found' : `not found: deleted, or expired, version ${ts}`,
+  ...versionWords(String),
   'answer.served': (value, readTs, store, way) =>
     `${value === null ? 'not found' : JSON.stringify(value)} as of ${formatTs(readTs)}, from store ${store} ${WAYS[way]}`,
-  'answer.swapped': (ts) => `swapped, version ${ts}`,
   'answer.not-swapped': (value) =>
     `not swapped: it holds ${value === null ? 'nothing' : JSON.stringify(value)}`,
   'answer.txn-begun': (startTs) => `begun at ${formatTs(startTs)}`,
@@ -203,8 +212,6 @@ export const clientWords: WordsFor<ClientSentences> = {
     `${done} of ${keys} keys; the rest may or may not have happened: ${error}`,
   'answer.scanned': (keys, regions, found, more) =>
     `${counted(keys, 'key')}, ${counted(regions, 'Region')}${found.length === 0 ? '' : `: ${listed(found, more)}`}`,
-  'row.version': (key, value, ts) =>
-    `${key}: ${value === null ? 'not found' : `${JSON.stringify(value)}, version ${ts}`}`,
   'row.pair': (key, value) => `${key}: ${JSON.stringify(value)}`,
   'row.key': (key) => key,
 

@@ -3,13 +3,13 @@ import { furthestBehind } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
-import { formatTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 import { answerFor, when } from '../../model/words/violations/cases.ts';
 import type { Case } from '../../model/words/violations/cases.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
 import { undecided } from './receipt-data.ts';
 import type { Slip, SlipLabel, ValueReceipt } from './receipt-data.ts';
+import { shortTs } from '../strings/format.ts';
 
 /** A promise that one number is not below another, or with `isLimit` not above it. */
 interface Order {
@@ -138,7 +138,7 @@ export function promiseReceipt(
   const order = orderOf(says);
   if (order === null) return null;
   const [bound, next, nextAt] = isReported ? [...order.reported, at] : pairNear(order, at, records);
-  const shown = (value: number | null) => (value === null || order.isPlain ? value : formatTs(value as Ts));
+  const shown = (value: number | null) => (value === null || order.isPlain ? value : shortTs(value as Ts));
   const told: Slip = { label: order.labels[0], at: null, value: shown(bound) };
   const found: Slip = { label: order.labels[1], at: nextAt, value: shown(next) };
   if (bound === null || next === null) return undecided(told, found);

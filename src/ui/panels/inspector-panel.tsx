@@ -3,6 +3,7 @@ import { useState } from 'react';
 import type { Frame } from '../../model/frame.ts';
 import type { Inspection } from '../../model/inspection.ts';
 import { withStageNames } from '../../model/log.ts';
+import { withShortTs } from '../../model/ts.ts';
 import { wordedInspection } from '../../model/words/worded-inspection.ts';
 import { asLine } from '../base/server-name.ts';
 import type { Offer } from '../offers/offer.ts';
@@ -78,7 +79,7 @@ export function InspectorPanel() {
   );
 }
 
-/** Scripts rely on the peer ids in a Region's facts. The page names each peer by its store, as the stage does. */
+/** Scripts rely on the peer ids in a Region's facts. The page names each peer by its store, and writes timestamps, as the stage does. */
 function worded(inspection: Inspection, { peers }: Frame): Inspection<string> {
   const region = regionOf(inspection.ref);
   const byStore = (words: string, id: string) => {
@@ -88,7 +89,11 @@ function worded(inspection: Inspection, { peers }: Frame): Inspection<string> {
   const { facts, ...rest } = wordedInspection(inspection, spoken());
   return {
     ...rest,
-    facts: facts.map((fact) => ({ ...fact, value: fact.value.replaceAll(/\bpeer (\d+)/g, byStore) })),
+    subtitle: withShortTs(rest.subtitle),
+    facts: facts.map((fact) => ({
+      ...fact,
+      value: withShortTs(fact.value).replaceAll(/\bpeer (\d+)/g, byStore),
+    })),
   };
 }
 

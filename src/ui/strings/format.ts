@@ -1,5 +1,5 @@
 import { formatDuration, US_PER_S } from '../../model/time.ts';
-import { physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
+import { formatTs, TS_ZERO, withShortTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
 /** `48,212`: without the locale, so that every page and every picture agrees. */
@@ -79,12 +79,9 @@ export function seconds(us: number): string {
   return `${trim(us / US_PER_S)} s`;
 }
 
-/** Compact timestamp for small places: `12 480 · 7`. */
+/** `12 480 · 7`: how the page writes a timestamp. */
 export function shortTs(ts: Ts): string {
-  if (ts === TS_ZERO) return '–';
-  if (ts === TS_MAX) return '∞';
-  const whole = String(physicalMs(ts)).replace(/\B(?=(\d{3})+$)/g, '\u2009');
-  return `${whole} · ${ts % 262_144}`;
+  return ts === TS_ZERO ? '–' : withShortTs(formatTs(ts));
 }
 
 /** Signed, for clocks: `+38 ms`. */

@@ -1,5 +1,5 @@
 import type { TraceEvent, TraceKind } from '../../model/trace.ts';
-import { english } from '../../model/words/index.ts';
+import { withShortTs } from '../../model/ts.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { englishLines } from '../../model/words/log/index.ts';
 import { lineOf } from '../../model/words/log/lines.ts';
@@ -7,6 +7,7 @@ import type { LinesFor } from '../../model/words/log/lines.ts';
 import { isStatement, put, putChain } from '../../model/words/statement.ts';
 import type { Vocabulary } from '../../model/words/statement.ts';
 import { browserStorage } from '../storage/storage.ts';
+import { engineEn } from './en/engine.ts';
 import { en } from './en/index.ts';
 import type { Strings } from './en/index.ts';
 import type { BugWords } from './en/bugs.ts';
@@ -32,7 +33,7 @@ export const LANGUAGES: readonly { readonly id: Language; readonly name: string 
 export const say: Strings = { ...en };
 
 /** The words of what the engine says, and of the lines of its log. */
-let vocabulary: Vocabulary = english;
+let vocabulary: Vocabulary = engineEn;
 let lines: LinesFor<TraceKind> = englishLines;
 
 /** A translation of the fixed texts whose English stands beside the code: of rules, checks and stories by their ids, and of keywords. */
@@ -55,12 +56,12 @@ let catalogues: Catalogues | null = null;
 /** What the engine says, in the language of the page. A plain text comes back as it is. */
 export function tell(told: string | Statement | readonly Statement[]): string {
   if (typeof told === 'string') return told;
-  return isStatement(told) ? put(told, vocabulary) : putChain(told, vocabulary);
+  return withShortTs(isStatement(told) ? put(told, vocabulary) : putChain(told, vocabulary));
 }
 
 /** What happened, as a line of the log in the language of the page. */
 export function tellEvent(event: TraceEvent): string {
-  return lineOf(event, lines, vocabulary);
+  return withShortTs(lineOf(event, lines, vocabulary));
 }
 
 /** The words of what the engine says, in the language of the page. */
@@ -101,7 +102,7 @@ export async function speak(language: Language): Promise<void> {
   if (language === 'en') {
     Object.assign(say, en);
     catalogues = null;
-    vocabulary = english;
+    vocabulary = engineEn;
     lines = englishLines;
   } else {
     const [{ zh }, { cataloguesZh, chineseLines, engineZh }] = await Promise.all([

@@ -217,7 +217,7 @@ function roleOf({ isStep, events }: ToldCard): string {
 }
 
 /** A timestamp, a moment, a number, or a name such as `client-1`: none is broken across lines. */
-const UNIT = /((?:\b\d{1,3}\s)?\b\d+ ms(?: · \d+)?|\b\d+\.\d+ s\b|\b[Ss]tore \d+|\b[a-z]+-\w+|\b\d+\b)/;
+const UNIT = /(\b[\d\u2009]+ · \d+|\b\d+ ms|\b\d+\.\d+ s\b|\b[Ss]tore \d+|\b[a-z]+-\w+|\b\d+\b)/;
 
 function Marked({ text, pair }: { text: string; pair: readonly string[] | null }) {
   return text.split(UNIT).map((part, i) => {

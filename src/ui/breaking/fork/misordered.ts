@@ -1,6 +1,7 @@
 import type { Fork } from '../../../model/fork.ts';
-import { formatTs, type Ts } from '../../../model/ts.ts';
+import type { Ts } from '../../../model/ts.ts';
 import { answerFor, when, type Case } from '../../../model/words/violations/cases.ts';
+import { shortTs } from '../../strings/format.ts';
 
 type Pair = readonly [number, number];
 
@@ -48,7 +49,7 @@ export function misorderedIn(fork: Fork): readonly [string, string] | null {
   if (says[0] === 'tso-window.bound-fell') return written([says[2], says[4]], (ms) => `${ms} ms`);
   return (
     written(answerFor(EPOCHS, says), String) ??
-    written(goingBack(fork) ?? answerFor(TIMESTAMPS, says), (ts) => formatTs(ts as Ts))
+    written(goingBack(fork) ?? answerFor(TIMESTAMPS, says), (ts) => shortTs(ts as Ts))
   );
 }
 

@@ -2,7 +2,7 @@ import { must } from '../../../base/assert.ts';
 import { isSlow, type Arrow, type Card, type CardEvent, type Fork, type Harm } from '../../../model/fork.ts';
 import { withStageNames } from '../../../model/log.ts';
 import { formatDuration, US_PER_S, type SimTime } from '../../../model/time.ts';
-import { formatTs, type Ts } from '../../../model/ts.ts';
+import type { Ts } from '../../../model/ts.ts';
 import { answerFor } from '../../../model/words/violations/cases.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../../scenario/document/document.ts';
 import { withZoneNames } from '../../base/zone-name.ts';
@@ -14,6 +14,7 @@ import { lateWords, say, tell } from '../../strings/index.ts';
 import type { Receipt } from '../../causes/receipt-data.ts';
 import { shortKeysOf, withShortKeys } from './short-keys.ts';
 import type { Both } from '../run-both.ts';
+import { shortTs } from '../../strings/format.ts';
 
 export interface ToldCard extends Card {
   readonly lane: string;
@@ -162,8 +163,8 @@ function namesIn({ cards, origin: { says } }: Fork): Names {
     entry: says[0] === 'state-machine-safety.other-command' ? says[3] : 0,
     hasRegions: cards.some(({ events }) => events.some(({ kind }) => kind.startsWith('region.'))),
     key: (key) => (/^[a-z]+$/i.test(key) ? `key ${key}` : key),
-    ts: formatTs,
-    granted: (last, count) => formatTs(harmed.has(last) ? last : ((last - count + 1) as Ts)),
+    ts: shortTs,
+    granted: (last, count) => shortTs(harmed.has(last) ? last : ((last - count + 1) as Ts)),
     value,
     txn(startTs) {
       const index = transactions.indexOf(startTs);
@@ -176,7 +177,7 @@ function namesIn({ cards, origin: { says } }: Fork): Names {
     change({ keys, tss }) {
       const scores = keys.map((key, i) => Number(harmed.has(key)) + Number(harmed.has(tss[i])));
       const index = scores.indexOf(Math.max(...scores));
-      return [keys[index] ?? '', formatTs(tss[index] as Ts)];
+      return [keys[index] ?? '', shortTs(tss[index] as Ts)];
     },
     tell,
   };

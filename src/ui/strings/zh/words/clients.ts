@@ -59,12 +59,12 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'busy.no-timestamps': (why) => `TsoBatchUsedUp：${why}`,
   'busy.clock-not-set': '时钟尚未初始化',
 
-  'answer.written': (ts) => `成功，版本 ${ts}`,
-  'answer.read': (value, ts) => `${JSON.stringify(value)}，版本 ${ts}`,
-  'answer.not-found': (ts) => (ts === TS_ZERO ? '未找到' : `未找到：已删除或已过期，版本 ${ts}`),
+  'answer.written': (ts) => `成功，版本 ${formatTs(ts)}`,
+  'answer.read': (value, ts) => `${JSON.stringify(value)}，版本 ${formatTs(ts)}`,
+  'answer.not-found': (ts) => (ts === TS_ZERO ? '未找到' : `未找到：已删除或已过期，版本 ${formatTs(ts)}`),
   'answer.served': (value, readTs, store, way) =>
     `${value === null ? '未找到' : JSON.stringify(value)}，时间点 ${formatTs(readTs)}，来自 store ${store}（${WAYS[way]}）`,
-  'answer.swapped': (ts) => `已交换，版本 ${ts}`,
+  'answer.swapped': (ts) => `已交换，版本 ${formatTs(ts)}`,
   'answer.not-swapped': (value) => `未交换：当前值是 ${value === null ? '空' : JSON.stringify(value)}`,
   'answer.txn-begun': (startTs) => `在 ${formatTs(startTs)} 开始`,
   'answer.txn-updated': (rows) => `成功，${rows} 行`,
@@ -82,7 +82,7 @@ export const clientsZh: WordsFor<ClientSentences> = {
   'answer.scanned': (keys, regions, found, more) =>
     `${keys} 个 key，${regions} 个 Region${found.length === 0 ? '' : `：${listed(found, more)}`}`,
   'row.version': (key, value, ts) =>
-    `${key}：${value === null ? '未找到' : `${JSON.stringify(value)}，版本 ${ts}`}`,
+    `${key}：${value === null ? '未找到' : `${JSON.stringify(value)}，版本 ${formatTs(ts)}`}`,
   'row.pair': (key, value) => `${key}：${JSON.stringify(value)}`,
   'row.key': (key) => key,
 

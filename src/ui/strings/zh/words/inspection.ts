@@ -124,7 +124,7 @@ const LABELS: Readonly<Record<Label, string>> = {
   nobody: '无',
   none: '无',
   notRegistered: '未注册',
-  nothingToDo: '无需调度',
+  nothingToDo: '空闲的 PD 调度器',
   now: '此刻',
   number: '编号',
   observed: '已监听',
