@@ -18,7 +18,7 @@ export function splitOf({ region }: ActionOf['splitRegion'], evidence: Evidence)
     (event) => event.region === fresh && event.reason === 'split-new',
   );
   const elected = leaderOf(evidence, fresh);
-  return { proposed, cut, elected, ready: readyAfter(evidence, fresh, elected) };
+  return { proposed, cut, elected, ready: readyAfter(evidence, fresh, elected, elected?.store) };
 }
 
 export function mergeOf({ region }: ActionOf['mergeRegion'], evidence: Evidence) {
@@ -43,7 +43,7 @@ export function transferOf({ region, store }: ActionOf['transferLeader'], eviden
     (event) => event.region === region && event.store === store && event.role === 'candidate',
   );
   const elected = leaderOf(evidence, region, store);
-  return { told, asks, elected, ready: readyAfter(evidence, region, elected) };
+  return { told, asks, elected, ready: readyAfter(evidence, region, elected, store) };
 }
 
 export function splitSteps(action: ActionOf['splitRegion'], evidence: Evidence): Step[] {
@@ -76,9 +76,17 @@ export function transferSteps(action: ActionOf['transferLeader'], evidence: Evid
     expected(steps.campaignNow, told),
     expected(steps.asksForVotes, asks),
     expected(steps.leads, elected),
-    expected(ready?.kind === 'ts.led' ? steps.advancesClock : steps.freshTimestamps, ready),
+    expected(ready?.kind === 'ts.led' ? clockStep(ready, evidence) : steps.freshTimestamps, ready),
     ...capturesFollow(evidence, action.region, elected),
   ];
+}
+
+/** A new leader advances its hybrid clock only if that is behind its Region, and then to just past the largest timestamp. */
+function clockStep({ store, maxTs, clock }: Found<'ts.led'>, { experiment }: Evidence): string {
+  const { steps } = say.story;
+  if (clock <= maxTs) return steps.clockBehind;
+  const wasAhead = experiment?.before?.clocks.some(([id, ts]) => id === store && ts > maxTs) === true;
+  return wasAhead || clock > maxTs + 1 ? steps.clockAhead : steps.advancesClock;
 }
 
 /** A replica that is added, removed or moved. */
@@ -112,9 +120,14 @@ function leaderOf(evidence: Evidence, region: RegionId, store?: StoreId) {
 }
 
 /** A leader stamps writes once it has fresh timestamps from PD, or has advanced its hybrid clock. */
-function readyAfter(evidence: Evidence, region: RegionId, after: { readonly at: SimTime } | undefined) {
+function readyAfter(
+  evidence: Evidence,
+  region: RegionId,
+  after: { readonly at: SimTime } | undefined,
+  store?: StoreId,
+) {
   const test = (event: Found<'ts.synced' | 'ts.led'>) =>
-    event.region === region && event.at >= (after?.at ?? Infinity);
+    event.region === region && event.store === (store ?? event.store) && event.at >= (after?.at ?? Infinity);
   return first(evidence, 'ts.led', test) ?? first(evidence, 'ts.synced', test);
 }
 

@@ -30,12 +30,14 @@ const UNSTAMPED = {
   checkpointedAt: null,
 };
 
-export function stepsOfWrite(attempt: WriteAttempt, frame: Frame): Step[] {
+/** Without `isDurable`, followers acknowledge before they persist, so a commit says nothing about disks. */
+export function stepsOfWrite(attempt: WriteAttempt, frame: Frame, isDurable = true): Step[] {
   const { steps } = say.story;
   const replicas = votersOf(frame, attempt.region) ?? 1;
+  const committed = isDurable ? steps.onDisks(Math.floor(replicas / 2) + 1, replicas) : steps.committed;
   return [
     { words: steps.stamped, at: attempt.stampedAt === Infinity ? null : attempt.stampedAt },
-    { words: steps.onDisks(Math.floor(replicas / 2) + 1, replicas), at: attempt.committedAt },
+    { words: committed, at: attempt.committedAt },
     { words: steps.answered, at: attempt.answeredAt },
     { words: steps.underTide, at: attempt.resolvedAt },
     { words: steps.copied, at: attempt.copiedAt },
@@ -59,6 +61,7 @@ export function followOwnWrite(
   episode: Episode,
   frame: Frame,
   now: SimTime,
+  isDurable = true,
 ) {
   if (own === null || own === undefined || own.write.at > now || (own.endedAt ?? Infinity) < episode.lastAt)
     return null;
@@ -69,7 +72,7 @@ export function followOwnWrite(
     attempts.findLastIndex(({ stampedAt }) => stampedAt <= now),
   );
   const followed: DrawnWrite = { write, ...(attempts[nth] ?? UNSTAMPED), region: region?.id ?? 0 };
-  const all = stepsOfWrite(followed, frame).slice(0, isCopied(followed, frame) ? undefined : 3);
+  const all = stepsOfWrite(followed, frame, isDurable).slice(0, isCopied(followed, frame) ? undefined : 3);
   const steps = nth === 0 ? all : all.with(0, { words: say.ownWrite.stampedAgain, at: followed.stampedAt });
   const done = steps.filter(({ at }) => at !== null && at <= now);
   const told = { followed, stepsFrom: write.at };

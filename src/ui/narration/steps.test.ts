@@ -1,0 +1,45 @@
+import { expect, test } from 'vitest';
+import type { WriteAttempt } from '../../model/experiment.ts';
+import type { Frame } from '../../model/frame.ts';
+import type { TraceEvent } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { Evidence } from './evidence.ts';
+import { transferSteps } from './region-steps.ts';
+import { stepsOfWrite } from './write-steps.ts';
+
+const FRAME = { changefeeds: [], regions: [], peers: [] } as unknown as Frame;
+
+/** The last step of a transfer to store 2, which wins its election before `event`. */
+function lastStep(event: TraceEvent, clockBefore = 0) {
+  const events = [{ kind: 'raft.role-changed', region: 1, store: 2, role: 'leader' }, event];
+  const experiment = {
+    records: events.map((each, n) => ({ n, at: n, event: each })),
+    before: { clocks: [[2, clockBefore]] },
+  };
+  const evidence = { at: 0, frame: FRAME, experiment } as unknown as Evidence;
+  return transferSteps({ do: 'transferLeader', region: 1, store: 2 }, evidence).at(-1);
+}
+
+test.each([
+  [90, 101, 'it advances its clock'],
+  [150, 150, 'its clock is ahead already'],
+  [101, 101, 'its clock is ahead already'],
+  [90, 150, 'its clock is ahead already'],
+  [90, 90, 'its clock stays behind'],
+])('with a largest timestamp of 100, a clock that goes from %i to %i: %s', (before, after, words) => {
+  const led = { kind: 'ts.led', region: 1, store: 2, term: 7, maxTs: 100 as Ts, clock: after as Ts } as const;
+  expect(lastStep(led, before)).toMatchObject({ words, at: 1 });
+});
+
+test('the timestamps of a later leader do not tick the step of this one', () => {
+  const synced = { kind: 'ts.synced', region: 1, term: 8, version: 1 } as const;
+  expect([2, 3].map((store) => lastStep({ ...synced, store })?.at)).toEqual([1, null]);
+});
+
+test('a commit is no write to disk where followers acknowledge from memory', () => {
+  const attempt = { region: 1, committedAt: 5 } as WriteAttempt;
+  expect([true, false].map((isDurable) => stepsOfWrite(attempt, FRAME, isDurable)[1]?.words)).toEqual([
+    'on disk',
+    'committed in Raft',
+  ]);
+});
