@@ -18,6 +18,7 @@ import { Switch } from '../widgets/switch.tsx';
 import { areaOf, AREAS } from './areas.ts';
 import type { Area } from './areas.ts';
 import { ReplicationDial } from './replication-dial.tsx';
+import { rulesAbout } from './search.ts';
 
 /** Protocol rules as switches. A rule cannot be withdrawn from the past, so a change builds the run again, up to the same moment. */
 export function RulesTool() {
@@ -28,10 +29,8 @@ export function RulesTool() {
   if (scenario === null) return null;
   const { config, rules: switched } = scenario;
   const words = say.rules;
-  const wanted = text.trim().toLowerCase();
-  const isFound = (rule: RuleSpec) =>
-    `${rule.id} ${rule.words} ${tellRule(rule)}`.toLowerCase().includes(wanted);
-  const rules = RULES.filter((rule) => (wanted === '' ? areaOf(rule) === area : isFound(rule)));
+  const wanted = text.trim();
+  const rules = wanted === '' ? RULES.filter((rule) => areaOf(rule) === area) : rulesAbout(wanted);
   const offIn = (id: Area) =>
     RULES.filter((rule) => areaOf(rule) === id && switched.off.includes(rule.id)).length;
   const chips = AREAS.map((id) => ({

@@ -1,0 +1,43 @@
+import { hasLike, searchable, wordsOf } from '../../scenario/library/words.ts';
+import { RULES } from '../../scenario/rules/index.ts';
+import type { RuleSpec } from '../../scenario/rules/rule.ts';
+import { tellRule } from '../strings/index.ts';
+
+/** A rule about a transfer speaks of "a new leader". So each subject has its usual names, and what its rules say in English. */
+const SUBJECTS: readonly (readonly [names: string, said: RegExp])[] = [
+  [
+    'transfer, move, handover, 迁移, 转移, 切换, 切主',
+    /(new|former) leader|transfers leadership|(current|later) term|term ends|Region includes log|carries the largest/,
+  ],
+  ['election, elect, campaign, 选举, 选主, 投票', /\bvotes?\b|election|new (PD )?leader|steps down|own term/],
+  [
+    'failover, 故障转移, 故障切换',
+    /new (PD leader|leader|owner)|leadership|lost its lease|(previous|longer the) owner/,
+  ],
+  ['split, 分裂, 拆分', /split|Region (epoch|version)/],
+  ['merge, 合并', /merge|Region (epoch|version)/i],
+  ['lease, 租约', /lease/],
+  ['crash, restart, 崩溃, 宕机, 重启', /restart|on disk|one atomic write/],
+  ['partition, isolated, 分区, 隔离', /quorum|win an election/],
+  ['membership, conf change, 成员变更', /membership|destroys its replica/],
+  ['HLC, hybrid clock, 混合逻辑时钟', /HLC/],
+  ['DDL, 表结构变更', /schema change|R-DDL/],
+];
+
+/** The rules that have every word of the query, in any form. Those that only share its subject come last. */
+export function rulesAbout(query: string): readonly RuleSpec[] {
+  const typed = query.trim().toLowerCase();
+  const words = wordsOf(query);
+  const textOf = (rule: RuleSpec) => `${rule.id} ${rule.words} ${tellRule(rule)}`;
+  const literal = RULES.filter((rule) => textOf(rule).toLowerCase().includes(typed));
+  // The parts of an id mean nothing apart.
+  if (words.length === 0 || typed.startsWith('r-')) return literal;
+  const related = RULES.filter((rule) => {
+    const subjects = SUBJECTS.flatMap(([names, said]) =>
+      said.test(`${rule.id} ${rule.words}`) ? names : [],
+    );
+    const text = searchable([textOf(rule), ...subjects].join(' '));
+    return words.every((word) => hasLike(text, word));
+  });
+  return [...new Set([...literal, ...related])];
+}
