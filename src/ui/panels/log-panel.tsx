@@ -4,6 +4,7 @@ import { withStageNames } from '../../model/log.ts';
 import { formatMoment } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { isAddedTo } from '../../scenario/document/commands.ts';
+import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { TRACE_KINDS } from '../../scenario/document/trace-kinds.ts';
 import { asLine } from '../base/server-name.ts';
 import type { UiState } from '../state/store.ts';
@@ -92,11 +93,12 @@ function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
 /** Only the page knows which commands are the script's. */
 function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiState): string {
   if (event.kind !== 'command.applied' && event.kind !== 'command.refused') return tellEvent(event);
-  const isMine = commands
+  const added = commands
     .filter((command) => command.at === at && command.do === event.action)
-    .some(isAddedTo(original));
+    .filter(isAddedTo(original));
+  const mine = added.every((command) => isTestWrite(command, commands)) ? 'byTest' : 'byYou';
   if (event.action === 'continueRun') return tellEvent(event);
-  return say.log[isMine ? 'byYou' : 'byScript'](
+  return say.log[added.length === 0 ? 'byScript' : mine](
     event.kind === 'command.applied' ? tell(event.says) : say.timeline.refused(tell(event.reason)),
   );
 }

@@ -3,6 +3,7 @@ import { withStageNames } from '../../model/log.ts';
 import { formatMoment } from '../../model/time.ts';
 import { isAddedTo } from '../../scenario/document/commands.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
+import { isTestWrite } from '../../scenario/document/test-write.ts';
 import { asLine } from '../base/server-name.ts';
 import { holdsUntil } from '../narration/script.ts';
 import { openBranch, redo, removeCommand, undo } from '../state/command-edits.ts';
@@ -131,8 +132,12 @@ function CommandList() {
               <span className={`min-w-0 break-words ${flag?.pending === true ? 'text-ink-3' : ''}`}>
                 {words}
               </span>
-              {isMine(command) && (
-                <span className="text-2xs font-semibold text-accent">{say.script.yours}</span>
+              {isTestWrite(command, commands) ? (
+                <span className="shrink-0 text-2xs text-ink-3">{say.script.testWrite}</span>
+              ) : (
+                isMine(command) && (
+                  <span className="text-2xs font-semibold text-accent">{say.script.yours}</span>
+                )
               )}
             </button>
             <button

@@ -70,6 +70,7 @@ export const dock = {
     commands: 'Commands',
     none: 'Nothing is done to this run yet. Each click on the stage adds a command.',
     yours: 'yours',
+    testWrite: 'test write',
     edit: (words: string) => `Edit: ${words}`,
     remove: (words: string) => `Remove: ${words}`,
     switchTo: 'Switch',

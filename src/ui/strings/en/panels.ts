@@ -43,6 +43,7 @@ export const panels = {
   },
   log: {
     byYou: (words: string) => `You: ${words}`,
+    byTest: (words: string) => `A test write: ${words}`,
     byScript: (words: string) => `The script: ${words}`,
     matters: 'What matters',
     every: (lines: string) => `All ${lines} lines`,

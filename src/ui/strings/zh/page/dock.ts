@@ -69,6 +69,7 @@ export const dock: Said<typeof english> = {
     commands: '命令',
     none: '还没有对这次运行做任何操作。在集群图上每操作一次，就会添加一条命令。',
     yours: '你的',
+    testWrite: '测试写入',
     edit: (words) => `修改：${words}`,
     remove: (words) => `删除：${words}`,
     switchTo: '切换',

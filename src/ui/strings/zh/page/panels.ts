@@ -45,6 +45,7 @@ export const panels: Said<typeof english> = {
   },
   log: {
     byYou: (words) => `你：${words}`,
+    byTest: (words) => `测试写入：${words}`,
     byScript: (words) => `脚本：${words}`,
     matters: '要点',
     every: (lines) => `全部 ${lines} 行`,
