@@ -129,6 +129,8 @@ freshTest(
     await expect(button(page, 'Run 1, based on drawn-race: clean')).toBeVisible(LONG);
     const dots = page.locator('.hunt-dots button');
     const marks = page.getByRole('region', { name: 'How far did the hunt get?' });
+    await expect(marks.getByRole('region', { name: 'Not reached' })).toBeHidden();
+    await button(page, 'Show coverage points').click();
     const stopAfter = async (runs: number) => {
       await expect(dots.nth(runs)).toBeVisible(LONG);
       await button(page, 'Stop').click();

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { marksNotReached } from '../../hunt/index.ts';
 import type { Tried } from '../../hunt/index.ts';
 import { SOMETIMES_IDS } from '../../model/sometimes.ts';
@@ -10,9 +11,10 @@ const SUBSYSTEMS = [...new Set(SOMETIMES_IDS.map(subsystemOf))].map((name) => ({
   marks: SOMETIMES_IDS.filter((mark) => subsystemOf(mark) === name),
 }));
 
-/** How much a hunt without a find has covered: a square for each mark, and the names of those that no trial has reached. */
+/** How much a hunt without a find has covered. Unfolded, it has a square for each mark, and the names of those that no trial has reached. */
 export function MarksChart({ tried }: { tried: Tried }) {
   const words = say.hunt.marks;
+  const [isOpen, setOpen] = useState(false);
   const missed = marksNotReached(tried);
   const all = SOMETIMES_IDS.length;
   return (
@@ -20,8 +22,11 @@ export function MarksChart({ tried }: { tried: Tried }) {
       <header>
         <h2>{words.name}</h2>
         <p>{words.note(tried.judged, tried.runs, all - missed.length, all)}</p>
+        <button type="button" className="btn" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+          {isOpen ? words.hide : words.show}
+        </button>
       </header>
-      <div className="hunt-marks">
+      <div className="hunt-marks" hidden={!isOpen}>
         <div>
           <ul>
             {SUBSYSTEMS.map(({ name, marks }) => (

@@ -106,6 +106,8 @@ export const hunt = {
       mark: (id: string, count: number) =>
         `${id}: ${count === 0 ? 'not reached' : `reached in ${runs(count)}`}`,
       missed: 'Not reached',
+      show: 'Show coverage points',
+      hide: 'Hide coverage points',
     },
     search: {
       in: 'in',

@@ -93,6 +93,8 @@ export const hunt: Said<typeof english> = {
       hint: '覆盖点是代码中的一种罕见情况或一个上限。只要有运行到达它，对应的方块就会填满。',
       mark: (id, count) => `${id}：${count === 0 ? '未到达' : `${count} 次运行到达`}`,
       missed: '未到达',
+      show: '显示覆盖点',
+      hide: '隐藏覆盖点',
     },
     search: {
       in: '范围',
