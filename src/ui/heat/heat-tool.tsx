@@ -6,7 +6,7 @@ import { refTo, regionOf } from '../base/refs.ts';
 import { Switch } from '../widgets/switch.tsx';
 import type { HeatPlace } from './layout-heat.ts';
 import { cellAt, layoutHeat, moved, placeAt } from './layout-heat.ts';
-import { heatColour, paintHeat } from './paint-heat.ts';
+import { heatColour, heatGradient, paintHeat } from './paint-heat.ts';
 import { rangeName } from '../narration/range-table.ts';
 import { usePage, useUi } from '../state/context.ts';
 import type { HeatBy, UiState } from '../state/store.ts';
@@ -138,34 +138,37 @@ function rateWords(value: number): string {
 function Legend({ by, top, heat, theme }: { by: HeatBy; top: number; heat: HeatWindow; theme: string }) {
   const colours = coloursFor(theme);
   const colour = heatColour(colours, by, top);
-  if (by === 'leader') {
-    const leaders = [...new Set(heat.leaders)].sort((a, b) => a - b);
-    return (
-      <ul className="flex flex-wrap items-center gap-x-3">
-        {leaders.map((leader) => (
-          <li key={leader} className="flex items-center gap-[5px] text-ink-2">
-            <span
-              aria-hidden="true"
-              className="size-[10px] rounded-[2px]"
-              style={{ background: colour(0, leader) }}
-            />
-            {leader === 0 ? say.heat.noLeader : say.map.storeName(leader)}
-          </li>
-        ))}
-      </ul>
-    );
-  }
-  const words = by === 'writes' ? rateWords(top) : age(top);
-  const stops = [0, 0.25, 0.5, 0.75, 1].map((part) => colour(part * top, 0)).join(', ');
+  const leaders = by === 'leader' ? [...new Set(heat.leaders)].sort((a, b) => a - b) : [];
   return (
-    <p className="num flex items-center gap-2 text-ink-3">
-      0
-      <span
-        aria-hidden="true"
-        className="h-[10px] w-[110px] rounded-[2px] border border-hairline"
-        style={{ background: `linear-gradient(to right, ${stops})` }}
-      />
-      {words} {by === 'writes' ? say.heat.writes : ''}
-    </p>
+    <ul className="flex flex-wrap items-center gap-x-3 text-ink-2">
+      {leaders.map((leader) => (
+        <Swatch key={leader} colour={colour(0, leader)}>
+          {leader === 0 ? say.heat.noLeader : say.map.storeName(leader)}
+        </Swatch>
+      ))}
+      {by === 'lag' && heat.lags.some((lag) => lag < 0) && (
+        <Swatch colour={colour(-1, 0)}>{say.heat.notCaptured}</Swatch>
+      )}
+      {by !== 'leader' && (
+        <li className="num flex items-center gap-2">
+          0
+          <span
+            aria-hidden="true"
+            className="h-[10px] w-[110px] rounded-[2px] border border-hairline"
+            style={{ background: heatGradient(colours, by) }}
+          />
+          {by === 'writes' ? say.heat.perSecond(rateWords(top)) : age(top)}
+        </li>
+      )}
+    </ul>
+  );
+}
+
+function Swatch({ colour, children }: { colour: string; children: string }) {
+  return (
+    <li className="flex items-center gap-[5px]">
+      <span aria-hidden="true" className="size-[10px] rounded-[2px]" style={{ background: colour }} />
+      {children}
+    </li>
   );
 }

@@ -21,8 +21,8 @@ export interface HeatPlace {
 
 const LEFT = 76;
 const RIGHT = 16;
-const TOP = 10;
-const BOTTOM = 34;
+const TOP = 4;
+const BOTTOM = 20;
 /** A run that has just begun does not stretch over the whole width. */
 const SPAN_MIN_US = 10_000_000;
 

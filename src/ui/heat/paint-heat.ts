@@ -2,12 +2,16 @@ import { scaleLinear } from 'd3-scale';
 import type { HeatWindow } from '../../model/heat.ts';
 import type { MarkRow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
 import { cssFont, fit, textWidth } from '../base/text-width.ts';
 import type { HeatBy } from '../state/store.ts';
 import type { Palette } from '../theme/palette.ts';
 import type { Brush } from '../base/canvas.ts';
 import type { HeatLayout, HeatPlace } from './layout-heat.ts';
 
+/** Where the scale has its middle colour. */
+const MIDDLE_SHARE = 0.35;
 const AXIS_FONT = { px: 11, mono: true };
 
 export interface HeatOptions {
@@ -37,7 +41,7 @@ export function heatColour(
     return (_, leader) => (leader === 0 ? colours.bad : (hues[(leader - 1) % hues.length] ?? colours.ink3));
   }
   const scale = scaleLinear<string>()
-    .domain([0, Math.max(1e-9, top * 0.35), Math.max(2e-9, top)])
+    .domain([0, Math.max(1e-9, top * MIDDLE_SHARE), Math.max(2e-9, top)])
     .range(
       by === 'writes'
         ? [colours.panel, colours.shallow, colours.deep]
@@ -45,6 +49,13 @@ export function heatColour(
     )
     .clamp(true);
   return (value) => (value < 0 ? colours.hatch : scale(value));
+}
+
+/** The scale from 0 to `top` as a CSS gradient. */
+export function heatGradient(colours: Palette, by: HeatBy): string {
+  const colour = heatColour(colours, by, 1);
+  const stops = [0, MIDDLE_SHARE, 1].map((share) => `${colour(share, 0)} ${share * 100}%`);
+  return `linear-gradient(to right, ${stops.join(', ')})`;
 }
 
 export function paintHeat(
@@ -90,6 +101,7 @@ function paintCells(
 ): void {
   const colour = heatColour(colours, by, top);
   const values = by === 'lag' ? heat.lags : heat.writes;
+  const selected: Rect[] = [];
   for (let column = 0; column < heat.columns; column++) {
     const x = Math.floor(plot.x + column * columnW);
     const w = Math.ceil(plot.x + (column + 1) * columnW) - x;
@@ -100,12 +112,14 @@ function paintCells(
       while (end < heat.bands && heat.regions[column * heat.bands + end] === heat.regions[cell]) end++;
       const y = plot.y + b * bandH;
       ctx.fillStyle = colour(values[cell] ?? 0, heat.leaders[cell] ?? 0);
-      ctx.globalAlpha = selectedRegion === null || heat.regions[cell] === selectedRegion ? 1 : 0.35;
       ctx.fillRect(x, y, w, (end - b) * bandH + 0.5);
+      if (heat.regions[cell] === selectedRegion) selected.push(rect(x, y, w, (end - b) * bandH));
       b = end;
     }
   }
-  ctx.globalAlpha = 1;
+  // The selected Region gets two edges, because fading the others would give them colours that the legend lacks.
+  ctx.fillStyle = colours.ink;
+  for (const { x, y, w, h } of selected) for (const edge of [y, y + h]) ctx.fillRect(x, edge - 1, w, 2);
 }
 
 /** Lines between Regions, so that a split or a merge is seen as a line that begins or ends. */

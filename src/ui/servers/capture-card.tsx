@@ -16,7 +16,7 @@ export function CaptureCard({ row, nowMs }: { row: CaptureRow; nowMs: number }) 
   const queues = `${words.sorter} ${count(row.sorterDepth)} · ${words.sink} ${count(row.sinkInFlight)}`;
   return (
     <Card
-      isWide
+      width={row.spans.length > 2 ? 'double' : 'wide'}
       refName={refTo.process(row.process)}
       title={serverName(row.process)}
       health={row.health}
@@ -44,8 +44,8 @@ function SpanLine({ span, nowMs }: { span: CaptureSpanRow; nowMs: number }) {
   const scanning = span.regionsInitialized < span.regions;
   const resolvedAge = known(span.resolvedTs) ? age(Math.max(0, nowMs - tsMs(span.resolvedTs))) : '–';
   return (
-    <div
-      className="flex w-full items-center gap-2 text-2xs"
+    <span
+      className="flex flex-[1_1_240px] items-center gap-2 sm:max-w-[244px]"
       title={say.lane.initialized(span.regionsInitialized, span.regions)}
     >
       <span className="w-[68px] shrink-0 break-words">
@@ -70,6 +70,6 @@ function SpanLine({ span, nowMs }: { span: CaptureSpanRow; nowMs: number }) {
           ? `${span.tableState} ${span.regionsInitialized}/${span.regions}`
           : span.tableState}
       </span>
-    </div>
+    </span>
   );
 }

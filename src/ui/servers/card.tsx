@@ -5,6 +5,15 @@ import { usePage, useUi } from '../state/context.ts';
 import { describe } from '../state/describe.ts';
 import { say } from '../strings/index.ts';
 
+/** The cards of a usual zone take three lines each, and one row even beside the Inspector. `double` has two columns of spans. */
+const WIDTHS = {
+  rest: 'flex-[1_1_100px] sm:max-w-[236px]',
+  narrow: 'flex-[1_1_190px] sm:max-w-[236px]',
+  usual: 'w-[236px]',
+  wide: 'w-[264px]',
+  double: 'w-[520px]',
+} as const;
+
 /** A server as a button: a click selects it, and a right click has its actions. Hatching is dead, as on the stage. */
 export function Card({
   refName,
@@ -12,7 +21,7 @@ export function Card({
   name,
   health = 'up',
   tag,
-  isWide = false,
+  width = 'usual',
   children,
 }: {
   refName: EntityRef;
@@ -22,7 +31,7 @@ export function Card({
   health?: ProcessHealth;
   /** A few words beside the title, while the server is up. */
   tag?: ReactNode;
-  isWide?: boolean;
+  width?: keyof typeof WIDTHS;
   children?: ReactNode;
 }) {
   const { controller } = usePage();
@@ -38,7 +47,7 @@ export function Card({
       aria-label={name ?? described ?? title}
       aria-pressed={chosen}
       onClick={() => controller.select(chosen ? null : refName)}
-      className={`flex max-w-full flex-col gap-px rounded-[9px] border bg-panel px-[10px] py-[5px] text-left text-2xs text-ink-2 ${isWide ? 'w-[280px]' : 'w-[176px]'} ${chosen ? 'border-ink ring-1 ring-ink' : 'border-line hover:border-ink-3'}`}
+      className={`flex max-w-full flex-col max-sm:grow rounded-[7px] border bg-panel px-[9px] py-px text-left text-2xs/[13px] text-ink-2 ${WIDTHS[width]} ${chosen ? 'border-ink ring-1 ring-ink' : 'border-line hover:border-ink-3'}`}
       style={
         health === 'up'
           ? {}
@@ -46,10 +55,10 @@ export function Card({
       }
     >
       <span className="flex w-full flex-wrap items-baseline justify-between gap-x-2">
-        <b className="text-xs font-semibold break-words text-ink">{title}</b>
+        <b className="text-xs/[15px] font-semibold break-words text-ink">{title}</b>
         {health === 'up' ? tag : <b className="font-semibold text-accent">{say.health[health]}</b>}
       </span>
-      {children}
+      <span className="flex w-full flex-wrap gap-x-3 *:empty:hidden [&>div]:w-full">{children}</span>
     </button>
   );
 }

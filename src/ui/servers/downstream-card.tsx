@@ -20,7 +20,7 @@ export function DownstreamCard({
   const stores = frame.stores.filter((row) => row.cluster === 'recovery').length;
   return (
     <Card
-      isWide
+      width="wide"
       refName={refTo.changefeed(changefeed?.id ?? '')}
       name={say.aria.recovery}
       title={say.lane.recoveryTitle}

@@ -78,12 +78,9 @@ export function ServersTool() {
 
 function CardRow({ name, children }: { name: string; children: ReactNode }) {
   return (
-    <section
-      aria-label={name}
-      className="flex gap-x-2 gap-y-1 border-b border-hairline py-[6px] last:border-0 max-sm:flex-col"
-    >
-      <h3 className="shrink-0 pt-[5px] text-xs font-semibold break-words sm:w-[72px]">{name}</h3>
-      <div className="flex min-w-0 flex-wrap items-start gap-[6px]">{children}</div>
+    <section aria-label={name} className="flex gap-x-2 gap-y-1 pt-[4px] last:pb-[4px] max-sm:flex-col">
+      <h3 className="shrink-0 pt-px text-xs font-semibold break-words sm:w-[64px]">{name}</h3>
+      <div className="flex min-w-0 flex-1 flex-wrap gap-[4px]">{children}</div>
     </section>
   );
 }
@@ -96,7 +93,7 @@ function ServerCard({ frame, server, nowMs }: { frame: Frame; server: ProcessRow
   if (server.kind === 'pd') return <PdCard frame={frame} server={server} />;
   if (server.kind === 'etcd') return <EtcdCard frame={frame} server={server} />;
   return (
-    <Card refName={refTo.process(server.id)} title={server.id} health={server.health}>
+    <Card width="rest" refName={refTo.process(server.id)} title={server.id} health={server.health}>
       {frame.workloads
         .filter(({ process }) => process === server.id)
         .map(({ id, acked, total, inFlight }) => (

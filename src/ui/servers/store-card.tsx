@@ -25,6 +25,7 @@ export function StoreCard({ row, server }: { row: StoreRow; server: ProcessRow }
   ];
   return (
     <Card
+      width="narrow"
       refName={refTo.store(row.id)}
       title={sentenceCase(name)}
       health={row.health}

@@ -14,7 +14,7 @@ export function TargetCard({ frame, row, nowMs }: { frame: Frame; row: TargetRow
   const lines = linesOf(row, nowMs);
   return (
     <Card
-      isWide
+      width="wide"
       refName={ref}
       title={row.changefeed}
       name={`${row.changefeed}: ${describe(frame, ref)?.name ?? row.process}`}
