@@ -94,3 +94,8 @@ export function chosenChangefeed({ changefeeds }: Frame, chosen: string | null) 
 export function shownChangefeed(frame: Frame, scenario: ScenarioDoc, chosen: string | null): string | null {
   return (chosenChangefeed(frame, chosen) ?? scenario.cluster.changefeeds[0])?.id ?? null;
 }
+
+/** The Regions whose leader has prepared a merge, and so refuses writes. */
+export function frozenRegions({ peers }: Pick<Frame, 'peers'>): readonly RegionId[] {
+  return peers.flatMap(({ region, role, note }) => (role === 'leader' && note === 'merging' ? region : []));
+}

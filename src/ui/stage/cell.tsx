@@ -56,7 +56,10 @@ export function Cell(props: CellProps) {
   const hasHeat = hottest > 0 && state === 'leads';
   const hasCut = previews && previewed.id === 'split';
   const free = taken === undefined ? box : widestGap(box, taken);
-  const plain = state !== 'down' && box.h >= 15 && wordsOf(props, words, free.w);
+  const plain =
+    state !== 'down' &&
+    box.h >= 15 &&
+    wordsOf(props, hasHeat ? withRole(props, words, free.w) : words, free.w);
   const inner = mark === null ? plain : <InCell mark={mark} w={free.w} h={box.h} unit={layout.unit} />;
   const content =
     taken === undefined ? (
@@ -115,6 +118,13 @@ const FIGURES_NARROWED = 0.92;
 
 function widthOf(words: string, unit: number): number {
   return textWidth(words, labelFont(13.5, unit, 600));
+}
+
+/** A leader's rate follows its role where the cell has room for both. */
+function withRole({ layout, hasDetail }: CellProps, words: string, w: number): string {
+  const { leader, newLeader } = say.story.stage;
+  const both = `${leader} · ${words}`;
+  return words !== newLeader && !hasDetail && w > widthOf(both, layout.unit) + 24 ? both : words;
 }
 
 function wordsOf(props: CellProps, words: string, w: number): ReactNode {

@@ -2,15 +2,19 @@ import { Popover } from 'radix-ui';
 import { useMemo } from 'react';
 import type { EntityRef } from '../../model/inspection.ts';
 import { useJudged } from '../actions/judge.ts';
-import { clientVerbsIn, takeVerb } from '../actions/take-verb.ts';
-import { isZone, refTo } from '../base/refs.ts';
+import { takeOffer } from '../actions/take-offer.ts';
+import { allVerbsIn, clientVerbsIn, takeVerb } from '../actions/take-verb.ts';
+import { isZone, refTo, regionOf } from '../base/refs.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
 import { isDisabled, nameOfVerb } from '../narration/verbs.ts';
+import type { Verb } from '../narration/verbs.ts';
 import { likelyOffers } from '../offers/likely.ts';
+import { isReady } from '../offers/offer.ts';
 import { offersFor } from '../offers/offers.ts';
 import { actAlone } from '../state/act-alone.ts';
 import { usePage, useUi } from '../state/context.ts';
+import type { UiState } from '../state/store.ts';
 import { showTool, showView } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { hasSorter } from '../subjects/sorter-key.ts';
@@ -25,17 +29,18 @@ interface Props {
 
 /** A row of buttons beside what was clicked. It is no menu: it leaves the focus where it is, and the next click may go to a verb. */
 export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
-  const { controller, store } = usePage();
+  const page = usePage();
+  const { controller, store } = page;
   const { frame, hasDock } = useUi(({ shown, embed }) => ({ frame: shown, hasDock: embed === null }));
   const judged = useJudged(useMemo(() => (frame === null ? [] : offersFor(frame, target)), [frame, target]));
   // The verdicts choose the buttons, so the row waits for them.
   if (frame === null || judged === null) return null;
   const offers = likelyOffers(frame, judged);
-  const verbs =
-    target === CLIENT_REF ? clientVerbsIn(store.getState()).filter((verb) => !isDisabled(verb)) : [];
+  const verbs = verbsAbout(target, store.getState());
+  const splitAt = judged.find((offer) => !isReady(offer) && offer.action.do === 'splitRegion');
   // A phone, and a subject's picture, have no other room for it.
   const zone = frame.captures.find(({ process }) => refTo.process(process) === target)?.az;
-  if (offers.length === 0 && !hasDock) return null;
+  if (offers.length === 0 && splitAt === undefined && !hasDock) return null;
   const closing = (act: () => unknown) => () => {
     onClose();
     act();
@@ -59,10 +64,20 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
         >
           {zone !== undefined && <small>{say.story.stage.inZone(zoneInSentence(frame, zone))}</small>}
           {verbs.map((verb) => (
-            <button key={verb.id} type="button" onClick={closing(() => takeVerb(controller, verb.id))}>
+            <button
+              key={verb.id}
+              type="button"
+              title={verb.action === null ? undefined : verb.target}
+              onClick={closing(() => takeVerb(controller, verb.id))}
+            >
               {nameOfVerb(verb)}
             </button>
           ))}
+          {splitAt !== undefined && (
+            <button type="button" onClick={closing(() => takeOffer(page, splitAt))}>
+              {say.inspector.splitAt}
+            </button>
+          )}
           {offers.map(({ action, label, words }) => (
             <button
               key={label}
@@ -90,5 +105,14 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
         </Popover.Content>
       </Popover.Portal>
     </Popover.Root>
+  );
+}
+
+/** The client has its own verbs, and a Region has those of the main buttons that act on it. */
+function verbsAbout(target: EntityRef, state: UiState): readonly Verb[] {
+  if (target === CLIENT_REF) return clientVerbsIn(state).filter((verb) => !isDisabled(verb));
+  const region = regionOf(target);
+  return allVerbsIn(state).filter(
+    ({ action }) => action !== null && 'region' in action && action.region === region,
   );
 }

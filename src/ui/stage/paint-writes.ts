@@ -1,6 +1,6 @@
 import { clamp } from '../base/geometry.ts';
 import type { Point } from '../base/geometry.ts';
-import { regionsById } from '../base/lookup.ts';
+import { frozenRegions, regionsById } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
 import { lifeOf } from '../state/exchanges.ts';
 import { dot, faded, trace, upright, write } from '../base/pen.ts';
@@ -20,8 +20,12 @@ export function paintTraffic(context: PaintContext): void {
     key !== '' && at <= now && now - at < lifeUs;
   const { client, lanes, target } = layout;
   const thread = { colour: colours.water, width: 1.2 };
+  const frozen = frozenRegions(frame).flatMap((region) => axis.columnOf(region) ?? []);
   for (const each of state.journal.writes.slice(-FALLING_MAX).filter(isFalling)) {
     const x = xOfWrite(each, axis);
+    // A dot outlasts its write, and would seem to enter a Region that has frozen since.
+    if (each.outcome === 'acked' && frozen.some((column) => x >= column.x && x < column.x + column.w))
+      continue;
     const y = client.y + client.h * (0.25 + 0.75 * progressOf(each.at));
     faded(context, 0.4, () => upright(context, x, client.y + 2, y, thread));
     dot(context, { x, y }, 2.8, colours.deep);

@@ -1,17 +1,17 @@
-import { decodeRawKey, describeBoundary } from '../../model/key.ts';
+import { decodeRawKey, describeBoundary, encodeRawKey } from '../../model/key.ts';
 import { TS_ZERO } from '../../model/ts.ts';
-import { labelFont, textWidth } from '../base/text-width.ts';
+import { fit, labelFont, textWidth } from '../base/text-width.ts';
 import { CLIENT_REF } from '../narration/client-verb.ts';
 import { shortTs } from '../strings/format.ts';
 import { refTo, regionOf } from '../base/refs.ts';
 import { clamp, rect } from '../base/geometry.ts';
-import type { Rect } from '../base/geometry.ts';
-import { regionsById, upstreamRegions } from '../base/lookup.ts';
+import { frozenRegions, regionsById, upstreamRegions } from '../base/lookup.ts';
 import { waitingIn } from '../base/waiting.ts';
 import { zoneName } from '../base/zone-name.ts';
 import { shiftsOf } from './head-labels.ts';
 import type { Column } from './key-axis.ts';
 import { pdMemberBoxes } from './layout.ts';
+import type { StageLayout } from './layout.ts';
 import { xOfWrite } from './scene.ts';
 import { say } from '../strings/index.ts';
 import { place, Spot } from './spot.tsx';
@@ -85,7 +85,12 @@ function AxisName({ layout, frame, axis, state }: RowProps) {
 }
 
 /** The Regions that have a column of their own. Where numbers would touch, those that matter most are written. */
-function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenario }: RowProps) {
+function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenario, state }: RowProps) {
+  const typed = state.commands.flatMap((command) =>
+    command.do === 'splitRegion' ? (command.key ?? []) : [],
+  );
+  const typedKeyOf = (column: Column | undefined) =>
+    typed.find((key) => encodeRawKey(key) === column?.startKey);
   const heads = axis.columns.flatMap((column, index) => {
     const region = regionsById(frame.regions).get(column.regions[0] ?? 0);
     if (column.isBin || region === undefined) return [];
@@ -96,28 +101,31 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenar
     const w = textWidth(String(id), labelFont(15, layout.unit, 600, 12)) + 3;
     const isRegular = column.w >= w && (axis.columns.length <= 16 || index % 5 === 0 || region.leader === 0);
     const rank = [isNamed, isChosen, isRegular].indexOf(true);
-    return { column, index, region, id, isNew, isNamed, isChosen, rank, x: column.x + column.w / 2, w };
+    const [typedKey, nextKey] = [column, axis.columns[index + 1]].map(typedKeyOf);
+    // The number stands in the middle, so the longer key takes its room from both sides.
+    const keysW = Math.max(...[typedKey, nextKey].map((key) => textWidth(key ?? '', keyFont(layout.unit))));
+    const x = column.x + column.w / 2;
+    return { column, index, region, id, isNew, isNamed, isChosen, rank, x, w, typedKey, keysW };
   });
   const wanted = heads.filter(({ rank }) => rank >= 0).sort((a, b) => a.rank - b.rank);
   const shifts = shiftsOf(wanted);
   return heads.map((head) => ({ ...head, shift: shifts[wanted.indexOf(head)] ?? null }));
 }
 
-function Head({
-  head,
-  layout,
-  axis,
-  previewed,
-  txns,
-  hidden,
-}: RowProps & { head: ReturnType<typeof headsOf>[number] }) {
+type RegionHead = ReturnType<typeof headsOf>[number];
+
+function keyFont(unit: number) {
+  return { ...labelFont(13.5, unit), mono: true };
+}
+
+function Head({ head, layout, axis, previewed, txns, hidden }: RowProps & { head: RegionHead }) {
   const { column, index, region, id, isChosen, shift } = head;
   const { header, unit } = layout;
   const ref = refTo.region(region.id);
   const words = say.story.stage;
   const label = () => {
-    if (head.isNew && column.w > 3.2 * head.w) return words.newRegion(region.id);
-    if (cellsOf(column).w > Math.max(65, 83 * unit) + head.w) return `Region ${id}`;
+    if (head.isNew && column.w - head.keysW > 3.2 * head.w) return words.newRegion(region.id);
+    if (cellsOf(column).w - head.keysW > Math.max(65, 83 * unit) + head.w) return `Region ${id}`;
     return shift === 0 ? id : shift !== null && <span style={{ translate: shift }}>{id}</span>;
   };
   return (
@@ -130,6 +138,7 @@ function Head({
           describeBoundary(region.endKey, 'end'),
         )}
         className="stage-head"
+        hasActions
         box={{ ...header, ...cellsOf(column) }}
         state={isChosen ? 'chosen' : undefined}
         isLit={head.isNamed || region.leader === 0}
@@ -142,31 +151,46 @@ function Head({
           <span className="stage-over-threads">{label()}</span>
         )}
       </Spot>
-      {!layout.isCompact && !hidden.has('cluster') && (
-        <Boundary before={axis.columns[index - 1]} after={column} header={header} />
-      )}
+      {!hidden.has('cluster') && <Boundary before={axis.columns[index - 1]} head={head} layout={layout} />}
     </>
   );
 }
 
-/** The key between two columns, if it is short and both have room for it. */
-function Boundary({ before, after, header }: { before: Column | undefined; after: Column; header: Rect }) {
-  if (before === undefined || Math.min(before.w, after.w) <= 48) return null;
-  const key = decodeRawKey(after.startKey);
-  if (key === '' || key.length > 2) return null;
+/** The key between two columns. One that a command named is cut to fit; any other is written only if it is short and has room. */
+function Boundary({
+  before,
+  head,
+  layout,
+}: {
+  before: Column | undefined;
+  head: RegionHead;
+  layout: StageLayout;
+}) {
+  if (before === undefined) return null;
+  const { column: after, typedKey } = head;
+  const { header, unit, isCompact } = layout;
+  const columnW = Math.min(before.w, after.w);
+  const start = decodeRawKey(after.startKey);
+  const key =
+    typedKey === undefined
+      ? !isCompact && columnW > 48 && start.length <= 2
+        ? start
+        : ''
+      : fit(typedKey, keyFont(unit), columnW - head.w);
+  if (key === '') return null;
   return (
     <span
       aria-hidden="true"
       className="stage-boundary num"
-      style={place(rect(after.x - 10, header.y, 20, header.h))}
+      style={place(rect(after.x - columnW / 2, header.y, columnW, header.h))}
     >
       {key}
     </span>
   );
 }
 
-/** Above each Region the writes that wait for it, and where there is room, the followed write with its timestamp. */
-function Pills({ state, layout, axis, narrative }: RowProps) {
+/** Above each Region the writes that wait for it or that it takes none, and where there is room, the followed write with its timestamp. */
+function Pills({ state, frame, layout, axis, narrative }: RowProps) {
   const { journal, cursor } = state;
   const { client, isCompact, unit } = layout;
   const widthOf = (label: string) => textWidth(label, labelFont(13, unit, 600)) + 24;
@@ -205,8 +229,16 @@ function Pills({ state, layout, axis, narrative }: RowProps) {
           named.ts === TS_ZERO ? '' : shortTs(named.ts),
         );
   const box = named === undefined ? null : boxAt(xOfWrite(named, axis), widthOf(text));
+  const closed = frozenRegions(frame)
+    .flatMap((region) => axis.columnOf(region) ?? [])
+    .filter(({ w }) => groups.length === 0 && box === null && w >= widthOf(words.takesNoWrites));
   return (
     <>
+      {closed.map(({ x, w }) => (
+        <span key={x} className="stage-pill" data-lit="" style={place(boxAt(x + w / 2, w - 6))}>
+          {words.takesNoWrites}
+        </span>
+      ))}
       {groups.map(({ x, count }) => (
         <span key={x} className="stage-pill" data-lit="" style={place(boxAt(x, waitingW))}>
           {waitWords(count)}

@@ -42,6 +42,7 @@ export const stage = {
     regions: 'Regions',
     keys: (regions: number) => (regions > 12 ? `${grouped(regions)} Regions, by key` : 'Keys, in order'),
     regionName: (id: number, from: string, to: string) => `Region ${id}, keys from ${from} to ${to}`,
+    takesNoWrites: 'closed to writes',
     newRegion: (id: number) => `${id}, new`,
     stores: (count: number, down: number, isBrief: boolean) =>
       isBrief ? `× ${count}` : `${count} stores${down === 0 ? '' : `, ${down} down`}`,

@@ -44,6 +44,7 @@ export const stage: Said<typeof english> = {
     regions: 'Region',
     keys: (regions) => (regions > 12 ? `${grouped(regions)} 个 Region，key 有序` : '按 key 排序'),
     regionName: (id, from, to) => `Region ${id}，key 范围从 ${from} 到 ${to}`,
+    takesNoWrites: '停止接受写入',
     newRegion: (id) => `${id}，新`,
     stores: (count, down, isBrief) =>
       isBrief ? `× ${count}` : `${count} 个 store${down === 0 ? '' : `，${down} 个宕机`}`,

@@ -1,0 +1,56 @@
+import { expect, inspector, open, openAt, openTool, painted, seek, test, thing } from './helpers.ts';
+
+const LAPTOP = { width: 1366, height: 650 };
+
+test('a click on a Region offers its actions, and the key of a split is drawn', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await openAt(page, 'a-store-dies', '2s', 'script');
+  const bar = page.getByRole('toolbar');
+  await thing(page, /^Region 2, keys/).click();
+  await expect(bar.getByRole('button')).toContainText(['Split', 'Merge', 'Move leader', 'Split at key']);
+  await expect(inspector(page)).toContainText('idle PD schedulers');
+  await expect(inspector(page)).toContainText(/resolved ts\d\s\d{3} · \d/);
+  await bar.getByRole('button', { name: 'Split at key' }).click();
+  await page.getByRole('dialog').getByRole('textbox').first().fill('hat');
+  await page.keyboard.press('Enter');
+  const commands = page.getByRole('list', { name: 'Commands' }).getByRole('listitem');
+  await expect(commands.first()).toContainText('hat');
+  await seek(page, '2.3s');
+  await expect(page.locator('.stage-boundary')).toContainText(['e', 'hat', 'i']);
+
+  await thing(page, /^Region 5, keys/).click();
+  await bar.getByRole('button', { name: 'Move leader' }).click();
+  await expect(commands.filter({ hasText: 'test-of-region-5' })).toContainText('test write');
+  await expect(commands.filter({ hasText: 'yours' })).toHaveCount(2);
+});
+
+test('on a laptop Servers shows three zones, and Heatmap names its grey', async ({ page }) => {
+  await page.setViewportSize(LAPTOP);
+  await openAt(page, 'a-store-dies', '2s');
+  const servers = await openTool(page, 'Servers');
+  await expect(servers.getByRole('region', { name: 'Zone 3', exact: true })).toBeInViewport({ ratio: 0.99 });
+  const heat = await openTool(page, 'Heatmap');
+  await heat.getByRole('button', { name: 'age of resolved ts' }).click();
+  await expect(heat.getByRole('listitem').first()).toHaveText('not captured');
+});
+
+test('a sentence beside three buttons stays in its box', async ({ page }) => {
+  await open(page, '#/design/undo/5');
+  await page.getByRole('button', { name: 'Show everything' }).click();
+  await expect(page.getByRole('button', { name: 'Back to the lesson' })).toBeVisible();
+  for (const width of [1440, 1150, 800]) {
+    await page.setViewportSize({ width, height: 900 });
+    await painted(page);
+    const share = await page
+      .locator('[data-caption] > span')
+      .evaluate((text) => text.clientHeight / (text.parentElement?.clientHeight ?? 0));
+    expect(share, `at ${width} px`).toBeLessThan(1.07);
+  }
+});
+
+test('Basics draws the leader that has moved, and the Region that takes no writes', async ({ page }) => {
+  await open(page, '#/design/basics/5?stop=4');
+  await expect(thing(page, /^Region 1, store 2/)).toHaveText(/^leader · \d+\/s$/);
+  await open(page, '#/design/basics/6?stop=2');
+  await expect(page.locator('.stage-pill')).toHaveText('closed to writes');
+});
