@@ -1,22 +1,31 @@
 import { expect, test } from 'vitest';
-import type { WriteAttempt } from '../../model/experiment.ts';
+import type { ExperimentState, WriteAttempt } from '../../model/experiment.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
+import { testFrame } from '../base/testing.ts';
 import type { Evidence } from './evidence.ts';
 import { transferSteps } from './region-steps.ts';
 import { stepsOfWrite } from './write-steps.ts';
 
-const FRAME = { changefeeds: [], regions: [], peers: [] } as unknown as Frame;
+const FRAME: Frame = { ...testFrame(), changefeeds: [] };
+const WON: TraceEvent = {
+  kind: 'raft.role-changed',
+  region: 1,
+  store: 2,
+  peer: 2,
+  term: 7,
+  role: 'leader',
+  lead: 2,
+};
 
 /** The last step of a transfer to store 2, which wins its election before `event`. */
 function lastStep(event: TraceEvent, clockBefore = 0) {
-  const events = [{ kind: 'raft.role-changed', region: 1, store: 2, role: 'leader' }, event];
-  const experiment = {
-    records: events.map((each, n) => ({ n, at: n, event: each })),
-    before: { clocks: [[2, clockBefore]] },
+  const experiment: Partial<ExperimentState> = {
+    records: [WON, event].map((each, n) => ({ n, at: n, by: 'store-2', item: n, cause: 0, event: each })),
+    before: { leaders: [], spans: [], clocks: [[2, clockBefore as Ts]] },
   };
-  const evidence = { at: 0, frame: FRAME, experiment } as unknown as Evidence;
+  const evidence = { at: 0, frame: FRAME, experiment } as Evidence;
   return transferSteps({ do: 'transferLeader', region: 1, store: 2 }, evidence).at(-1);
 }
 
@@ -39,7 +48,7 @@ test('the timestamps of a later leader do not tick the step of this one', () => 
 test('a commit is no write to disk where followers acknowledge from memory', () => {
   const attempt = { region: 1, committedAt: 5 } as WriteAttempt;
   expect([true, false].map((isDurable) => stepsOfWrite(attempt, FRAME, isDurable)[1]?.words)).toEqual([
-    'on disk',
+    'on two of three disks',
     'committed in Raft',
   ]);
 });

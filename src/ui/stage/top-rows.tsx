@@ -171,25 +171,22 @@ function Boundary({
   const { header, unit, isCompact } = layout;
   const columnW = Math.min(before.w, after.w);
   const start = decodeRawKey(after.startKey);
-  const key =
-    typedKey === undefined
-      ? !isCompact && columnW > 48 && start.length <= 2
-        ? start
-        : ''
-      : fit(typedKey, keyFont(unit), columnW - head.w);
+  if (typedKey === undefined && (isCompact || columnW <= 48 || start.length > 2)) return null;
+  const key = typedKey === undefined ? start : fit(typedKey, keyFont(unit), columnW - head.w);
   if (key === '') return null;
+  const w = Math.max(20, textWidth(key, keyFont(unit)));
   return (
     <span
       aria-hidden="true"
       className="stage-boundary num"
-      style={place(rect(after.x - columnW / 2, header.y, columnW, header.h))}
+      style={place(rect(after.x - w / 2, header.y, w, header.h))}
     >
       {key}
     </span>
   );
 }
 
-/** Above each Region the writes that wait for it or that it takes none, and where there is room, the followed write with its timestamp. */
+/** Above each Region the writes that wait for it. Where there is room, also the followed write with its timestamp, or that the Region is frozen. */
 function Pills({ state, frame, layout, axis, narrative }: RowProps) {
   const { journal, cursor } = state;
   const { client, isCompact, unit } = layout;
