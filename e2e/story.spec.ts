@@ -146,7 +146,9 @@ test('a verb that cannot work stays in place and says why', async ({ page }) => 
   await expect(page.getByText('Kill capture is not possible now')).toBeVisible();
 });
 
-test('the clocks can be switched to HLC, and a new leader then advances its own', async ({ page }) => {
+test('the clocks can be switched to HLC, and a new leader then compares its own with its Region', async ({
+  page,
+}) => {
   await openFirst(page, '10s');
   await button(page, /^HLC/).click();
   await expect(page.getByText('HLC: physical · logical')).toBeVisible();
@@ -154,7 +156,7 @@ test('the clocks can be switched to HLC, and a new leader then advances its own'
   await expect(caption(page)).toContainText('Your turn');
   expect((await frameOf(page)).at).toBe(10_000_000);
   await clickAndSeek(page, /^Move leader/, '12s');
-  await expect(button(page, /^it advances its clock/)).toBeVisible();
+  await expect(button(page, /^its clock is ahead already/)).toBeVisible();
 });
 
 test('dragging the timeline seeks, and a step seeks to its moment', async ({ page }) => {

@@ -1,5 +1,5 @@
 import type { MessageContent, MessageFact } from '../../model/flow.ts';
-import { formatTs, type Ts } from '../../model/ts.ts';
+import { formatTs, type Ts, withShortTs } from '../../model/ts.ts';
 import type { Entry, Message as RaftMessage } from '../../raft/index.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { EtcdPeerMessage, EtcdRequest, EtcdResponse } from '../../systems/etcd/msg.ts';
@@ -117,7 +117,7 @@ export function raftContentOf(message: RaftMessage, region: readonly number[]): 
 }
 
 function stampsIn(values: readonly unknown[]): string[] {
-  return values.flatMap((ts) => (typeof ts === 'number' && ts > 0 ? formatTs(ts as Ts) : []));
+  return values.flatMap((ts) => (typeof ts === 'number' && ts > 0 ? withShortTs(formatTs(ts as Ts)) : []));
 }
 
 function raftGistOf({ type, reject, entries }: RaftMessage): Gist {

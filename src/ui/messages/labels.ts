@@ -2,7 +2,6 @@ import type { MessageContent } from '../../model/flow.ts';
 import type { ProcessId } from '../../model/ids.ts';
 import { withStageNames } from '../../model/log.ts';
 import type { SimTime } from '../../model/time.ts';
-import { withShortTs } from '../../model/ts.ts';
 import { formatDuration, formatMoment } from '../../model/time.ts';
 import { messagesEn } from '../strings/en/messages.ts';
 import { lateWords, say } from '../strings/index.ts';
@@ -41,7 +40,7 @@ interface Sent {
 /** The lines of a message's card: its real name with its fields, its way, and its time. */
 export function cardLines({ content, from, to, at, dueAt, fate }: Sent): string[] {
   const { dropped, waits, took } = say.spacetime;
-  const facts = content.facts.map(([name, value]) => `${words().facts[name]} ${withShortTs(String(value))}`);
+  const facts = content.facts.map(([name, value]) => `${words().facts[name]} ${value}`);
   return [
     [content.name, ...facts].join(' · '),
     withStageNames(`${from} → ${to}`),
