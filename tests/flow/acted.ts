@@ -39,6 +39,7 @@ export function flowAt(engine: EngineCore, story: ScenarioDoc) {
   while (!experiment.advance(now, 1_000) && experiment.view(now).closedAt === null);
   const moment = { frame: engine.frame(), now, marks: engine.marks(), design: designOf(scenario) };
   const action = tellAction(episode, experiment.view(now), {
+    isDurable: true,
     ...moment,
     ownWrite: follower?.followed ?? null,
   });

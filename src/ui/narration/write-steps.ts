@@ -6,6 +6,7 @@ import { encodeRawKey } from '../../model/key.ts';
 import { rangeContains } from '../../model/region.ts';
 import type { SimTime } from '../../model/time.ts';
 import { TS_ZERO } from '../../model/ts.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { tellOnStage } from '../base/cause-words.ts';
 import { upstreamRegions, votersOf } from '../base/lookup.ts';
 import { say } from '../strings/index.ts';
@@ -30,8 +31,12 @@ const UNSTAMPED = {
   checkpointedAt: null,
 };
 
-/** Without `isDurable`, followers acknowledge before they persist, so a commit says nothing about disks. */
-export function stepsOfWrite(attempt: WriteAttempt, frame: Frame, isDurable = true): Step[] {
+/** False if followers acknowledge entries before they persist them, so that a commit says nothing about disks. */
+export function areCommitsDurable({ rules }: Pick<ScenarioDoc, 'rules'>): boolean {
+  return !rules.off.includes('R-ACK-AFTER-PERSIST');
+}
+
+export function stepsOfWrite(attempt: WriteAttempt, frame: Frame, isDurable: boolean): Step[] {
   const { steps } = say.story;
   const replicas = votersOf(frame, attempt.region) ?? 1;
   const committed = isDurable ? steps.onDisks(Math.floor(replicas / 2) + 1, replicas) : steps.committed;
@@ -61,7 +66,7 @@ export function followOwnWrite(
   episode: Episode,
   frame: Frame,
   now: SimTime,
-  isDurable = true,
+  isDurable: boolean,
 ) {
   if (own === null || own === undefined || own.write.at > now || (own.endedAt ?? Infinity) < episode.lastAt)
     return null;
@@ -97,7 +102,7 @@ export function followTestWrite(
   now: SimTime,
 ): DrawnWrite | null {
   if (now >= (experiment?.closedAt ?? Infinity)) return null;
-  const told = followOwnWrite(experiment?.testWrite, episode, frame, now);
+  const told = followOwnWrite(experiment?.testWrite, episode, frame, now, true);
   return told && { ...told.followed, isTest: true };
 }
 

@@ -33,10 +33,10 @@ function isBeyondRule(action: Action): boolean {
 export function tellAction(
   episode: Episode,
   experiment: ExperimentState | null,
-  moment: Moment & { readonly ownWrite: OwnWrite | null },
+  moment: Moment & { readonly ownWrite: OwnWrite | null; readonly isDurable: boolean },
 ): ToldAction | null {
   const told = tellEpisode(episode, experiment, moment);
-  const write = followOwnWrite(moment.ownWrite, episode, moment.frame, moment.now);
+  const write = followOwnWrite(moment.ownWrite, episode, moment.frame, moment.now, moment.isDurable);
   // A write keeps the sentence's steps through a later click, but the flow is that of the click.
   const all = write?.stepsFrom === episode.lastAt ? write.steps : told.steps;
   const command = episode.commands.at(-1);

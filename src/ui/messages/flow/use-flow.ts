@@ -7,6 +7,7 @@ import { designOf } from '../../../scenario/library/design-of.ts';
 import type { EngineCalls } from '../../../worker/protocol.ts';
 import { episodeAt, episodesOf } from '../../narration/episode.ts';
 import type { Episode } from '../../narration/episode.ts';
+import { areCommitsDurable } from '../../narration/write-steps.ts';
 import { usePage } from '../../state/context.ts';
 import type { UiState } from '../../state/store.ts';
 import { useShown } from '../../transport/use-narrative.ts';
@@ -39,7 +40,14 @@ export function useFlow(): FlowState {
   const action =
     scenario === null || frame === null || episode === null
       ? null
-      : tellAction(episode, experiment, { frame, now, marks, design: designOf(scenario), ownWrite });
+      : tellAction(episode, experiment, {
+          frame,
+          now,
+          marks,
+          design: designOf(scenario),
+          ownWrite,
+          isDurable: areCommitsDurable(scenario),
+        });
   const { answer, isDue } = useAnswer(action && experiment && flowQuestion(action), commands);
   const isBehind = isAsking || isDue;
   if (episode === null) return { is: 'none', isBehind };
