@@ -2,22 +2,21 @@ import { clamp, rect } from '../base/geometry.ts';
 import type { Frame, ProcessRow, StoreRow, ZoneRow } from '../../model/frame.ts';
 import type { Rect, Size } from '../base/geometry.ts';
 import type { StagePart } from '../state/tools.ts';
+import {
+  chartShareBelow,
+  hasTide,
+  layoutChart,
+  leastTableHeight,
+  widthBesideChart,
+  withRangeBelow,
+} from './chart-layout.ts';
 
 /** With more stores than this, each zone gets one row, which opens on a click. */
 const STORES_MAX = 12;
-/** The chart's share of the width, beside the stage. `story.css` has the same figure. */
-const CHART_SHARE = 0.32;
-/** What a chart beside the stage needs for its axis, its last figure and the table or legend below it. */
-const CHART_LEAST_WIDTH_PX = 248;
 const TIDE_LEAST_PX = 46;
 const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
 /** The two histories, with the cards of a recovery below them. */
 const RECOVERY_LEAST_PX = 270;
-/** A head and three rows, with the space above them. */
-const TABLE_LEAST_PX = 76;
-/** The table of a selected range: a head, up to six rows and a note, with the space above them. */
-const RANGE_TABLE_PX = 122;
-const RANGE_BUTTONS_PX = 30;
 /** A chart below the stage, with the space above it. */
 const CHART_LEAST_PX = 136;
 /** Two clusters of four views, with their chart. */
@@ -148,7 +147,7 @@ export interface StageLayout<S = StoreRow> {
 }
 
 /** What both sides of the stage are laid out by. */
-interface Room extends Size, Pick<StageLayout, 'isCompact' | 'isStacked' | 'isCrowded'> {
+export interface Room extends Size, Pick<StageLayout, 'isCompact' | 'isStacked' | 'isCrowded'> {
   /** The width of the left side. */
   readonly stageW: number;
   /** The height that a chart below the stage takes from it; 0 for a chart beside it. */
@@ -170,11 +169,9 @@ export function layoutStage<S extends Placed>(
   parts: Parts,
 ): StageLayout<S> {
   const layout = fitStage(cluster, size, isPhone, pageUnit, parts);
-  if (parts.hasRange !== true || !layout.hasChart || !layout.isStacked) return layout;
-  // A phone has no room to spare, so the stage grows and scrolls.
-  const rangeButtons = rect(0, layout.height + 2, size.w, RANGE_BUTTONS_PX);
-  const belowChart = rect(0, rangeButtons.y + rangeButtons.h, size.w, RANGE_TABLE_PX - 6);
-  return { ...layout, rangeButtons, belowChart, height: belowChart.y + belowChart.h };
+  return parts.hasRange === true && layout.hasChart && layout.isStacked
+    ? withRangeBelow(layout, size.w)
+    : layout;
 }
 
 function fitStage<S extends Placed>(
@@ -309,35 +306,8 @@ function layoutParts<S extends Placed>(
     ...shown,
     ...traits,
     ...present.rows,
-    ...layoutPast(room, present, parts),
+    ...layoutChart(room, present, parts),
   };
-}
-
-function widthBesideChart(w: number): number {
-  return Math.min(w * (1 - CHART_SHARE), w - CHART_LEAST_WIDTH_PX);
-}
-
-/** The share of the height for a chart below the stage. */
-function chartShareBelow({ hasBoard, hidesCluster }: Parts): number {
-  if (hasBoard === true) return 0.3;
-  return hidesCluster === true ? 0.5 : 0.25;
-}
-
-function layoutPast(room: Room, present: Present, parts: Parts): ChartLayout {
-  if (parts.only === 'latency')
-    return chartBeside(
-      { ...room, stageW: 0 },
-      { ...present, rows: { ...present.rows, tide: null } },
-      { ...parts, chart: 'latency' },
-    );
-  const charted: Parts = present.rows.tide === null ? parts : { ...parts, chart: 'latency' };
-  return room.isStacked || parts.only !== null
-    ? chartBelow(room, charted)
-    : chartBeside(room, present, charted);
-}
-
-function hasTide({ hasChangefeed, showsReads = false }: Parts): boolean {
-  return hasChangefeed || showsReads;
 }
 
 function hasSink({ hasChangefeed, hidesSink = false }: Parts): boolean {
@@ -375,11 +345,6 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
   };
 }
 
-function leastTableHeight({ hasRange = false, hasTable = false }: Parts): number {
-  if (hasRange) return RANGE_TABLE_PX;
-  return hasTable ? TABLE_LEAST_PX : 0;
-}
-
 function topHeights(px: Room['px'], { hidesCluster, hidesRegions, hasPd, isLost }: Parts) {
   const clientH = hidesCluster === true ? 0 : px(28, 22);
   const headerH = hidesRegions === true ? 0 : px(32, 22);
@@ -413,7 +378,7 @@ function leastTideHeight({ showsReads = false, hasLocks = false }: Parts): numbe
   return hasLocks ? 1.5 * TIDE_LEAST_PX : TIDE_LEAST_PX;
 }
 
-type Present = ReturnType<typeof layoutPresent<unknown>>;
+export type Present = ReturnType<typeof layoutPresent<unknown>>;
 
 /** The rows on the key axis, and the two heights that a chart beside them lines up with. */
 function layoutPresent<S>(room: Room, groups: readonly Group<S>[], parts: Parts) {
@@ -490,71 +455,6 @@ function zonesHeight(room: Room, groups: readonly Group[], parts: Parts, free: n
       count * px(130, 70) + readersH,
     );
   return Math.min(free, count * px(190, 70) + readersH);
-}
-
-type ChartLayout = Pick<
-  StageLayout,
-  'chart' | 'panels' | 'latency' | 'timeline' | 'lag' | 'aboveChart' | 'belowChart'
->;
-
-function chartBelow({ w, h, chartH }: Room, parts: Parts): ChartLayout {
-  const area = rect(46, h - chartH, w - 46, chartH);
-  return { ...plotsIn(area, 22, parts, null), aboveChart: null, belowChart: null };
-}
-
-function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
-  const { w, h, stageW, px } = room;
-  const { client, header, tide } = present.rows;
-  const x = stageW + px(68, 50);
-  const titleH = px(32, 22);
-  const top = parts.hasBoard === true ? titleH - px(6, 2) : Math.max(header.y, client.h) + titleH;
-  const hasRoom = parts.hasRange === true || h >= (parts.hasTable === true ? 260 : 440);
-  const ownTableH = hasRoom ? px(112, Math.max(TABLE_LEAST_PX, leastTableHeight(parts))) : 0;
-  // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve. The latency then needs the zones' height.
-  const [latencyH, trackH, tableH] =
-    tide === null || parts.hidesCluster === true
-      ? [null, px(28, 22), ownTableH]
-      : [present.zonesH, present.gap, present.footH];
-  const above = rect(x, -px(9, 6), w - x, client.h + px(6, 4));
-  const table = rect(x, h - tableH + px(10, 6), w - x, tableH - px(10, 6));
-  return {
-    ...plotsIn(rect(x, top, w - x, h - top - tableH), trackH, parts, latencyH),
-    aboveChart: above,
-    belowChart: tableH >= TABLE_LEAST_PX ? table : null,
-  };
-}
-
-/**
- * The latency, the timeline, and the lag if there is a tide; or a design's quantity, the timeline and the latency. Without `fixedH` the
- * upper plot gets a little more than the lower.
- */
-function plotsIn(area: Rect, trackH: number, parts: Parts, fixedH: number | null) {
-  const { chart = 'latency' } = parts;
-  const plotsH = area.h - trackH;
-  const share = {
-    latency: hasTide(parts) ? 0.54 : 1,
-    'view-age': 0.5,
-    lag: 0.6,
-    // Without the cluster no write is seen, and the data at risk has the whole chart.
-    rpo: parts.hidesCluster === true ? 1 : 0.6,
-    'cross-zone-traffic': 0.6,
-  }[chart];
-  const upperH = (hasTide(parts) ? fixedH : null) ?? Math.round(plotsH * share);
-  const row = (offset: number, h: number) => rect(area.x, area.y + offset, area.w, h);
-  const [upper, timeline, lower] = [
-    row(0, upperH),
-    row(upperH, trackH),
-    row(upperH + trackH, plotsH - upperH),
-  ];
-  if (chart === 'latency')
-    return { chart, panels: [], latency: upper, timeline, lag: hasTide(parts) ? lower : null };
-  return {
-    chart,
-    panels: chart === 'view-age' ? [upper, lower] : [upper],
-    latency: lower,
-    timeline,
-    lag: null,
-  };
 }
 
 interface Group<S = unknown> {

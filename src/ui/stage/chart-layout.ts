@@ -1,0 +1,119 @@
+import { rect } from '../base/geometry.ts';
+import type { Rect } from '../base/geometry.ts';
+import type { Parts, Present, Room, StageLayout } from './layout.ts';
+
+/** Places the chart's plots and its table, beside the stage or below it. */
+
+/** The chart's share of the width, beside the stage. `story.css` has the same figure. */
+const CHART_SHARE = 0.32;
+/** What a chart beside the stage needs for its axis, its last figure and the table or legend below it. */
+const CHART_LEAST_WIDTH_PX = 248;
+/** A head and three rows, with the space above them. */
+const TABLE_LEAST_PX = 76;
+/** The table of a selected range: a head, up to six rows and a note, with the space above them. */
+const RANGE_TABLE_PX = 122;
+const RANGE_BUTTONS_PX = 30;
+
+type ChartLayout = Pick<
+  StageLayout,
+  'chart' | 'panels' | 'latency' | 'timeline' | 'lag' | 'aboveChart' | 'belowChart'
+>;
+
+export function widthBesideChart(w: number): number {
+  return Math.min(w * (1 - CHART_SHARE), w - CHART_LEAST_WIDTH_PX);
+}
+
+/** The share of the height for a chart below the stage. */
+export function chartShareBelow({ hasBoard, hidesCluster }: Parts): number {
+  if (hasBoard === true) return 0.3;
+  return hidesCluster === true ? 0.5 : 0.25;
+}
+
+export function layoutChart(room: Room, present: Present, parts: Parts): ChartLayout {
+  if (parts.only === 'latency')
+    return chartBeside(
+      { ...room, stageW: 0 },
+      { ...present, rows: { ...present.rows, tide: null } },
+      { ...parts, chart: 'latency' },
+    );
+  const charted: Parts = present.rows.tide === null ? parts : { ...parts, chart: 'latency' };
+  return room.isStacked || parts.only !== null
+    ? chartBelow(room, charted)
+    : chartBeside(room, present, charted);
+}
+
+export function hasTide({ hasChangefeed, showsReads = false }: Parts): boolean {
+  return hasChangefeed || showsReads;
+}
+
+export function leastTableHeight({ hasRange = false, hasTable = false }: Parts): number {
+  if (hasRange) return RANGE_TABLE_PX;
+  return hasTable ? TABLE_LEAST_PX : 0;
+}
+
+/** Adds the buttons and the table of a range below a stacked layout. A phone has no room to spare, so the stage grows and scrolls. */
+export function withRangeBelow<S>(layout: StageLayout<S>, width: number): StageLayout<S> {
+  const rangeButtons = rect(0, layout.height + 2, width, RANGE_BUTTONS_PX);
+  const belowChart = rect(0, rangeButtons.y + rangeButtons.h, width, RANGE_TABLE_PX - 6);
+  return { ...layout, rangeButtons, belowChart, height: belowChart.y + belowChart.h };
+}
+
+function chartBelow({ w, h, chartH }: Room, parts: Parts): ChartLayout {
+  const area = rect(46, h - chartH, w - 46, chartH);
+  return { ...plotsIn(area, 22, parts, null), aboveChart: null, belowChart: null };
+}
+
+function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
+  const { w, h, stageW, px } = room;
+  const { client, header, tide } = present.rows;
+  const x = stageW + px(68, 50);
+  const titleH = px(32, 22);
+  const top = parts.hasBoard === true ? titleH - px(6, 2) : Math.max(header.y, client.h) + titleH;
+  const hasRoom = parts.hasRange === true || h >= (parts.hasTable === true ? 260 : 440);
+  const ownTableH = hasRoom ? px(112, Math.max(TABLE_LEAST_PX, leastTableHeight(parts))) : 0;
+  // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve. The latency then needs the zones' height.
+  const [latencyH, trackH, tableH] =
+    tide === null || parts.hidesCluster === true
+      ? [null, px(28, 22), ownTableH]
+      : [present.zonesH, present.gap, present.footH];
+  const above = rect(x, -px(9, 6), w - x, client.h + px(6, 4));
+  const table = rect(x, h - tableH + px(10, 6), w - x, tableH - px(10, 6));
+  return {
+    ...plotsIn(rect(x, top, w - x, h - top - tableH), trackH, parts, latencyH),
+    aboveChart: above,
+    belowChart: tableH >= TABLE_LEAST_PX ? table : null,
+  };
+}
+
+/**
+ * The latency, the timeline, and the lag if there is a tide; or a design's quantity, the timeline and the latency. Without `fixedH` the
+ * upper plot gets a little more than the lower.
+ */
+function plotsIn(area: Rect, trackH: number, parts: Parts, fixedH: number | null) {
+  const { chart = 'latency' } = parts;
+  const plotsH = area.h - trackH;
+  const share = {
+    latency: hasTide(parts) ? 0.54 : 1,
+    'view-age': 0.5,
+    lag: 0.6,
+    // Without the cluster no write is seen, and the data at risk has the whole chart.
+    rpo: parts.hidesCluster === true ? 1 : 0.6,
+    'cross-zone-traffic': 0.6,
+  }[chart];
+  const upperH = (hasTide(parts) ? fixedH : null) ?? Math.round(plotsH * share);
+  const row = (offset: number, h: number) => rect(area.x, area.y + offset, area.w, h);
+  const [upper, timeline, lower] = [
+    row(0, upperH),
+    row(upperH, trackH),
+    row(upperH + trackH, plotsH - upperH),
+  ];
+  if (chart === 'latency')
+    return { chart, panels: [], latency: upper, timeline, lag: hasTide(parts) ? lower : null };
+  return {
+    chart,
+    panels: chart === 'view-age' ? [upper, lower] : [upper],
+    latency: lower,
+    timeline,
+    lag: null,
+  };
+}
