@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest';
 import { openedAt } from '../../src/app/address.ts';
+import { must } from '../../src/base/assert.ts';
+import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { KNOWN_BUGS, reportUrl } from '../../src/scenario/library/known-bugs.ts';
 import { storySearch } from '../../src/scenario/library/search.ts';
 import { holds } from '../../src/scenario/rules/index.ts';
+import { isAbout } from '../../src/scenario/rules/with-and-without.ts';
 import { topicFilters } from '../../src/ui/course/gallery/filters.ts';
-import { bugAfter, bugHref, REAL_BUGS } from '../../src/ui/state/real-bugs.ts';
+import { bugAfter, bugHref, REAL_BUGS, realBugOf } from '../../src/ui/state/real-bugs.ts';
 import { bugsEn } from '../../src/ui/strings/en/bugs.ts';
 import { valueOf } from './tab.ts';
 
@@ -27,6 +30,12 @@ test('a bug opens on its broken run, and its story has the fix', async () => {
     expect([scenario.id, viewpoint.brokenRule]).toEqual([bug.story, bug.rule?.id]);
     expect(bug.rule === null || holds(scenario.rules, bug.rule.id), bug.story).toBe(true);
   }
+});
+
+test('a bug may share its rule with another story', () => {
+  const { story, rule } = must(realBugOf('h2-flush-too-late'), 'the bug');
+  expect(rule?.id).toBe('R-SYNC-GATE');
+  expect(isAbout(must(rule, 'its rule'), must(libraryDoc(story), 'its story'))).toBe(true);
 });
 
 test('the bugs without a rule come last, and only they say why they have no broken run', () => {

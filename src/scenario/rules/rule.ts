@@ -17,6 +17,8 @@ export interface RuleSpec {
   readonly source: string;
   /** Library story that shows it, '' when there is none: it runs well as it is, and breaks with the rule off. */
   readonly story: StoryId | '';
+  /** A further story that breaks without it, and shows a real bug that no other story shows. */
+  readonly alsoIn?: StoryId;
   /** Settings with which the story shows it, as for `--set`: what they stand for is wrong whether the rule holds or not. */
   readonly given?: readonly string[];
   /** The rule applies only in a scenario that has this feature. */

@@ -56,13 +56,16 @@ export const TIMESTAMP_RULES: readonly RuleSpec[] = [
     'tikv#12697',
     'h5-merge-without-flush',
   ),
-  rule(
-    'R-SYNC-GATE',
-    'A leader rejects writes until it has synced its timestamps for the current term and Region version.',
-    [STAMPED, CAUSALITY, READS],
-    'tikv#12573; tikv#13520',
-    'h4a-stamped-before-elected',
-  ),
+  {
+    ...rule(
+      'R-SYNC-GATE',
+      'A leader rejects writes until it has synced its timestamps for the current term and Region version.',
+      [STAMPED, CAUSALITY, READS],
+      'tikv#12573; tikv#13520',
+      'h4a-stamped-before-elected',
+    ),
+    alsoIn: 'h2-flush-too-late',
+  },
   rule(
     'R-TERM-CHECK',
     'A write that got its timestamp in one term is not proposed in a later term.',

@@ -4,9 +4,9 @@ import { setPaths } from '../document/set.ts';
 import { withRule } from './index.ts';
 import type { RuleSpec } from './rule.ts';
 
-/** Whether a run is the rule's story, or lacks the rule. A rule that has no story takes any run. */
+/** Whether a run is one of the rule's stories, or lacks the rule. A rule that has no story takes any run. */
 export function isAbout(rule: RuleSpec, { id, rules }: ScenarioDoc): boolean {
-  return [id, ''].includes(rule.story) || rules.off.includes(rule.id);
+  return [id, ''].includes(rule.story) || rule.alsoIn === id || rules.off.includes(rule.id);
 }
 
 /** The document with the rule and without it; the rule's settings, and the commands that provoke its harm, come with both. */

@@ -6,9 +6,11 @@ import { BREAKABLE_RULES, GUARDED_RULES, holds } from '../../scenario/rules/inde
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import type { UiState } from './store.ts';
 
+const isShownBy = (rule: RuleSpec, story: string): boolean => rule.story === story || rule.alsoIn === story;
+
 /** The first rule that this story is about; null: it is about none. */
 export function ruleOf(story: string): RuleSpec | null {
-  return BREAKABLE_RULES.find((rule) => rule.story === story) ?? null;
+  return BREAKABLE_RULES.find((rule) => isShownBy(rule, story)) ?? null;
 }
 
 /**
@@ -26,7 +28,7 @@ export function ruleFor({
   const switched = scenario.rules.off.filter((id) => story?.rules.off.includes(id) !== true);
   const own = switched.length === 0 ? ruleOf(scenario.id) : ruleById(switched.join());
   const isStory = samePlain({ ...scenario, commands, rules: story?.rules }, story);
-  const isKnown = own?.story === scenario.id && (isStory || !isBroken(run));
+  const isKnown = own !== null && isShownBy(own, scenario.id) && (isStory || !isBroken(run));
   const found = isBroken(run) || switched.length > 0 ? WHY : null;
   return ruleToReturnTo({ scenario, ruleLeft }) ?? (isKnown ? own.id : found);
 }

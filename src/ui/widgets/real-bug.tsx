@@ -1,6 +1,5 @@
 import { Info } from 'lucide-react';
 import { reportUrl } from '../../scenario/library/known-bugs.ts';
-import { BREAKABLE_RULES } from '../../scenario/rules/index.ts';
 import { usePage } from '../state/context.ts';
 import { bugAfter, bugHref, realBugOf } from '../state/real-bugs.ts';
 import type { RealBug } from '../state/real-bugs.ts';
@@ -28,28 +27,14 @@ export function BugReports({ story }: { story: string }) {
 
 /** Under the header of a real bug that has no rule: why it has no broken run, and the way on. */
 export function NoRuleNote({ story }: { story: string }) {
-  const page = usePage();
   const bug = realBugOf(story);
   const reasons: Partial<Record<string, string>> = words().noRule;
   const why = reasons[story];
   if (bug === null || why === undefined) return null;
-  const elsewhere = BREAKABLE_RULES.find(({ source }) =>
-    source.split('; ').some((cited) => bug.reports.includes(cited)),
-  );
   return (
     <div role="note" className="bug-note">
       <Info size={14} className="shrink-0 text-ink-3 max-sm:hidden" aria-hidden="true" />
-      <p>
-        {words().noBrokenRun(why)}{' '}
-        {elsewhere !== undefined && (
-          <button
-            type="button"
-            onClick={() => page.openFragment(`#/${elsewhere.story}?break=${elsewhere.id}`)}
-          >
-            {words().seeElsewhere}
-          </button>
-        )}
-      </p>
+      <p>{words().noBrokenRun(why)}</p>
       <NextBug bug={bug} />
     </div>
   );

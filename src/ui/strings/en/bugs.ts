@@ -1,7 +1,6 @@
 import type { StoryId } from '../../../scenario/library/catalogue.ts';
 
 const noRule = {
-  'h2-flush-too-late': 'the rule that prevents it, R-SYNC-GATE, is switched off in another story.',
   'stuck-quorum':
     'the report is still open, so there is no fix to switch off, and the story itself shows the bug.',
   'target-says-no': 'its fix, retrying a failed schema change, is built in and has no rule to switch off.',
@@ -18,7 +17,6 @@ export const bugsEn = {
   playOwnFix: 'Play with Raftide’s own fix',
   noBrokenRun: (why: string) => `This bug has no broken run here: ${why}`,
   noRule,
-  seeElsewhere: 'See it there',
 };
 
 export type BugWords = typeof bugsEn;
