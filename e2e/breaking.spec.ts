@@ -68,6 +68,7 @@ test('a race grows step by step, is saved as SVG, and is cards on a phone', asyn
   const svg = (await save(page, 'Save Story as SVG')).toString();
   for (const words of ['two leaders for the keys of Region 1', 'lease: local reads', 'With the rule'])
     expect(svg).toContain(words);
+  expect(svg).not.toContain(await page.locator('.fork-steps path').first().getAttribute('d'));
   await page.keyboard.press('Escape');
 
   for (let i = 0; i < 9; i++) await page.keyboard.press('ArrowLeft');

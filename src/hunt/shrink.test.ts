@@ -63,3 +63,28 @@ test('a large run is shrunk to the partitions that matter, within a bounded numb
   expect(best.scenario.commands).toHaveLength(16);
   expect(best.events).toBeLessThanOrEqual(2_400_000);
 });
+
+test.each<[ScenarioCommand, ScenarioCommand]>([
+  [
+    { at: 1_000, do: 'fault', id: 'f', fault: 'cut-link', with: { from: 'store-1', to: 'store-2' } },
+    { at: 4_000, do: 'heal', id: 'f' },
+  ],
+  [
+    { at: 1_000, do: 'killAz', az: 'az-1' },
+    { at: 4_000, do: 'restartAz', az: 'az-1' },
+  ],
+])('in an explanation, a $do without its healing does not stand in for a crash', (fault, healing) => {
+  const crash: ScenarioCommand = { at: 5_000, do: 'kill', process: 'store-3' };
+  const scenario = { ...must(libraryDoc('first-light'), 'the story'), commands: [fault, healing, crash] };
+  const finding = { check: 'causality', says: null, words: '', at: 0, seenAt: 0 };
+  const print = { steps: 0, digits: [] };
+  const shrinker = new Shrinker({ scenario, finding, print }, { goal: { on: 'violation' }, control: null });
+  for (const jobs of shrinker.dropCommands())
+    for (const [i, job] of jobs.entries()) {
+      const has = (command: ScenarioCommand) => job.scenario.commands.includes(command);
+      const fails = has(fault) && (has(crash) || !has(healing));
+      const answer = { scenario: job.scenario, print, events: 1, control: null, refused: [] };
+      if (!shrinker.hear({ ...answer, finding: fails ? finding : null }, i)) break;
+    }
+  expect(shrinker.best.scenario.commands).toEqual([fault, crash]);
+});

@@ -4,6 +4,7 @@ import type { SystemConfig } from '../model/config.ts';
 import { US_PER_MS } from '../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document.ts';
 import { validate } from '../scenario/document/validate.ts';
+import { endsOf } from './healing.ts';
 import { type Finding, type HuntJob, isHang, type Played } from './job.ts';
 import type { Runner } from './runner.ts';
 import type { Failing, Shrunk } from './state.ts';
@@ -26,6 +27,8 @@ type Answer = Pick<Played, 'scenario' | 'finding' | 'control' | 'print' | 'event
 
 /** Indexes of commands, in groups that are dropped together. */
 type Groups = readonly (readonly number[])[];
+
+type Grouping = (commands: readonly ScenarioCommand[]) => Groups;
 
 /** Yields jobs. Its driver shows their answers to `hear`, in order, until that returns false. */
 type Steps<T> = Generator<readonly HuntJob[], T, void>;
@@ -53,19 +56,23 @@ export class Shrinker {
   }
 
   *steps(): Steps<void> {
-    yield* this.dropCommands();
+    yield* this.dropInBulk(unitsOf);
+    yield* this.dropSingly();
     const before = this.best.scenario;
     yield* this.lighten();
     yield* this.roundTimes();
     if (this.best.scenario !== before) yield* this.dropSingly();
   }
 
-  /** The first of `steps`. It changes nothing but the list of commands. */
+  /**
+   * For an explanation, which changes nothing but the list of commands. Healings are dropped last: a fault without its healing lasts
+   * longer than it did in the run, and could stand in for a command that the run needs.
+   */
   *dropCommands(): Steps<void> {
-    yield* this.first([this.keeping(() => false)]);
-    yield* this.dropInChunks(incidentsOf);
-    yield* this.dropInChunks(unitsOf);
-    yield* this.dropSingly();
+    yield* this.dropInBulk(causesOf);
+    const causes = () => causesOf(this.best.scenario.commands);
+    while (yield* this.pass(() => causes().map((cause) => this.without(cause))));
+    yield* this.pass(() => causes().flatMap((cause) => cause.slice(1).map((i) => this.without([i]))));
   }
 
   hear({ scenario, finding, control, print, events, refused }: Answer, index: number): boolean {
@@ -130,11 +137,17 @@ export class Shrinker {
     return { scenario: { ...this.best.scenario, ...change }, kept: this.best.kept };
   }
 
+  private *dropInBulk(groupsOf: Grouping): Steps<void> {
+    yield* this.first([this.keeping(() => false)]);
+    yield* this.dropInChunks((commands) => incidentsOf(commands, groupsOf(commands)));
+    yield* this.dropInChunks(groupsOf);
+  }
+
   /**
    * Halves, then quarters, down to one group at a time. Later chunks go first, because the run stays the same up to them. The demand to
    * recover is left to `dropSingly`: a failure that shows at rest needs it, and would keep its whole chunk.
    */
-  private *dropInChunks(groupsOf: (commands: readonly ScenarioCommand[]) => Groups): Steps<void> {
+  private *dropInChunks(groupsOf: Grouping): Steps<void> {
     const groups = () => {
       const { commands } = this.best.scenario;
       return groupsOf(commands).filter((group) => group.every((i) => commands[i]?.do !== 'expectRecovery'));
@@ -245,10 +258,22 @@ export function unitsOf(commands: readonly ScenarioCommand[]): Groups {
   return units;
 }
 
-/** The units that begin at the same moment, such as the cut links of one partition. One of them seldom matters without the others. */
-function incidentsOf(commands: readonly ScenarioCommand[]): Groups {
-  const incidents = new Map<number, readonly number[]>();
+/** The units, in which a zone's restart or a changefeed's resumption also belongs to the command that it ends. */
+function causesOf(commands: readonly ScenarioCommand[]): Groups {
+  const ends = endsOf(commands).map((end) => (end === undefined ? -1 : commands.indexOf(end)));
+  const causes: number[][] = [];
   for (const unit of unitsOf(commands)) {
+    const ended = causes.find((cause) => cause.some((i) => ends[i] === unit[0]));
+    if (ended === undefined) causes.push([...unit]);
+    else ended.push(...unit);
+  }
+  return causes;
+}
+
+/** The units that begin at the same moment, such as the cut links of one partition. One of them seldom matters without the others. */
+function incidentsOf(commands: readonly ScenarioCommand[], units: Groups): Groups {
+  const incidents = new Map<number, readonly number[]>();
+  for (const unit of units) {
     const { at } = must(commands[unit[0] ?? 0], 'the first command of a unit');
     incidents.set(at, [...(incidents.get(at) ?? []), ...unit]);
   }

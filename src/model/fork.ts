@@ -146,10 +146,14 @@ export interface Fork {
   readonly cards: readonly Card[];
   readonly arrows: readonly Arrow[];
   /**
-   * The commands that the harm needs and no card shows, by their places in the document. Unless `isProved`, the search has reached its
-   * bound, and they are only those that it has not ruled out.
+   * The commands that the harm needs, by their places in the document: `all` of them, and the `commands` that no card shows. Unless
+   * `isProved`, the search has reached its bound, and they are only those that it has not ruled out.
    */
-  readonly needs: { readonly commands: readonly number[]; readonly isProved: boolean };
+  readonly needs: {
+    readonly all: readonly number[];
+    readonly commands: readonly number[];
+    readonly isProved: boolean;
+  };
   /** Null unless the failure is a race. */
   readonly history: History | null;
   /** The violation that the cards lead to. The harm of the headline is the same, or a later one. */
@@ -171,6 +175,10 @@ export interface RuleVerdict {
   readonly tried: readonly string[];
   /** How many rules that are off lie beyond the search's bound. */
   readonly untried: number;
+  /** If no rule prevents it alone, the rules that do so together. */
+  readonly together?: readonly string[];
+  /** If `first` is damage, the first finding of each check. The run's trace has no record of these. */
+  readonly forfeited?: readonly Harm[];
 }
 
 /** In a run that differs a little, the same harm may come this much later. */

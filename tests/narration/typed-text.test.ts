@@ -5,10 +5,13 @@ import { changed } from '../../src/engine/outcome/testing.ts';
 import { engineAt, storyOf } from '../../src/engine/testing.ts';
 import { createCore } from '../../src/engine/core.ts';
 import { WriteReplay } from '../../src/engine/waterfall/replay.ts';
+import type { Fork } from '../../src/model/fork.ts';
 import { US_PER_S } from '../../src/model/time.ts';
 import { TS_ZERO } from '../../src/model/ts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
+import { tellHistory } from '../../src/ui/breaking/fork/history/tell-history.ts';
 import { tellFork } from '../../src/ui/breaking/fork/tell-fork.ts';
+import { headlineOf } from '../../src/ui/breaking/headline.ts';
 import { splitAtCode } from '../../src/ui/cluster/paste/split-at-code.ts';
 import { markCaption, piecesOf, plainOf } from '../../src/ui/narration/markup.ts';
 import { toldOf } from '../../src/ui/narration/testing.ts';
@@ -20,25 +23,81 @@ import { valueOf } from '../page/tab.ts';
 import { bothOf, forkOf } from '../stories/broken.ts';
 
 const STORY = storyOf('first-light');
-const KEY = '**k**[[a|b]]]';
+const KEY = '**k**[[|]]]';
 const VALUE = '[[|$&]]**v**';
 const RULE = 'R-NO-EARLY-VOTE';
 
 const stressed = (words: string) => piecesOf(words).flatMap((piece) => (piece.marked ? piece.words : []));
 
-/** Without the rule, a read of `KEY` still finds `VALUE`. */
 const LEASE = storyOf('forgotten-lease');
-const STALE: ScenarioDoc = {
+
+/** Without the rule, a read of `key` still finds `old`. */
+const staleRead = (key: string, old: string, newer = 'new'): ScenarioDoc => ({
   ...LEASE,
   commands: LEASE.commands.map((command) => {
-    if (command.do === 'get') return { ...command, key: KEY };
-    return command.do === 'put'
-      ? { ...command, key: KEY, value: command.value === 'old' ? VALUE : command.value }
-      : command;
+    if (command.do === 'get') return { ...command, key };
+    return command.do === 'put' ? { ...command, key, value: command.value === 'old' ? old : newer } : command;
   }),
-};
+});
+const STALE = staleRead(KEY, VALUE);
 const both = await bothOf(RULE, STALE);
 const fork = await forkOf(both);
+
+/** The lines of that explanation for another key and other values. One plain run gives the violation, which saves the search. */
+function explained(key: string, old: string, newer: string) {
+  const scenario = { ...staleRead(key, old, newer), rules: both.scenario.rules };
+  const { violations } = engineAt(scenario, 6 * US_PER_S);
+  const { says } = must(
+    violations.find(({ check }) => check === fork.origin.check),
+    'the stale read',
+  );
+  const typed = new Map<unknown, string>([
+    [KEY, key],
+    [VALUE, old],
+    ['new', newer],
+  ]);
+  const retyped = JSON.parse(JSON.stringify(fork), (_, each: unknown) => typed.get(each) ?? each) as Fork;
+  const own = { ...retyped, origin: { ...fork.origin, says } };
+  const run = { ...both, scenario, damage: own.origin };
+  const { cards, origin, keys, needs, names } = tellFork(own, run);
+  const { marks } = tellHistory(own, must(own.history, 'a history'), names);
+  return {
+    headline: plainOf(headlineOf(run, own)),
+    cards: cards.map(({ text }) => text).join(' '),
+    marks: marks.map(({ label }) => label).join(' '),
+    origin,
+    notes: [...keys, ...needs.named, ...needs.folded].join(' '),
+  };
+}
+
+test('two values that begin the same are shown where they differ', () => {
+  const order = (state: string) => `{"order":17,"customer":"Ada Lovelace","state":"${state}"}`;
+  const { headline, cards, marks, origin } = explained('a', order('open'), order('paid'));
+  for (const text of [headline, cards, marks, origin]) expect(text).toContain('“…state":"open"}”');
+  for (const text of [headline, origin]) expect(text).toContain('“…state":"paid"}”');
+});
+
+test('a key or a value that looks like a server or a workload’s key is not renamed', () => {
+  const { headline, cards, marks, origin } = explained('store-2', 'aa-t000k0000', 'capture-a');
+  expect(headline).toContain('finds “aa-t000k0000” and not “capture-a”');
+  expect(cards).toContain('reads store-2 and finds “aa-t000k0000”. The answer is from store 1.');
+  expect(marks).toContain('write of store-2: OK');
+  expect(origin).toContain('The read of store-2 finds “aa-t000k0000”, although “capture-a” was');
+});
+
+test('a long key gets a letter, and only a note has its beginning', () => {
+  const told = explained('x'.repeat(5_000), 'old', 'new');
+  expect(told.cards).toContain('reads key k and');
+  expect(told.notes).toContain(`Key k is ${'x'.repeat(32)}…`);
+  expect(Object.values(told).join().match(/x{3,}/g)).toHaveLength(1);
+});
+
+test('a command on a span is named, and not folded like a request', () => {
+  const commands = [{ at: 0, do: 'moveSpan', changefeed: 'cf-1', key: 'store-2', to: 'capture-b' } as const];
+  const needs = { all: [0], commands: [0], isProved: true };
+  const told = tellFork({ ...fork, needs }, { ...both, scenario: { ...STALE, commands } });
+  expect(told.needs.named).toEqual(['move the span of cf-1 that holds "store-2" to capture B (0.000 s)']);
+});
 
 test.each(['**a**', '[[store:1|a]]', ']]', 'a]', '[', '|', '*', '$&', 'a\u2060b', '\ufdd0]'])(
   '%s stays text inside, beside and between marks',
@@ -68,8 +127,8 @@ describe.each(['en', 'zh'] as const)('in %s, a key, value or name is quoted as i
 
   test('by a broken rule’s headline', () => {
     for (const [text, headline] of [
-      [VALUE, say.damage(both.damage.says, '')],
-      [KEY, say.damage(['causality.earlier', KEY, TS_ZERO, 1, TS_ZERO], '')],
+      [VALUE, say.damage(both.damage.says, '', String)],
+      [KEY, say.damage(['causality.earlier', KEY, TS_ZERO, 1, TS_ZERO], '', String)],
     ] as const) {
       expect(plainOf(headline)).toContain(text);
       expect(stressed(headline)).toHaveLength(1);

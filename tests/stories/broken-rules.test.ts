@@ -15,7 +15,7 @@ import { speak } from '../../src/ui/strings/index.ts';
 import { TEST_ALL } from '../matrix.ts';
 import { bothOf, explanationOf, forkOf, startEngine, violatedWith } from './broken.ts';
 import { RECORDED } from './cards.ts';
-import { expectStepToDecide, expectTrueCards } from './fork-judge.ts';
+import { expectNamedToFail, expectStepToDecide, expectTrueCards } from './fork-judge.ts';
 import { falsehoodsIn } from './history-judge.ts';
 import { badLabelsIn } from './history-labels.ts';
 import { RACES } from './races.ts';
@@ -82,6 +82,11 @@ describe.each(
   test('each card is in its run, in the order shown, and in plain words', async () => {
     const { both, fork } = await explained(id);
     await expectTrueCards(id, both, fork);
+  });
+
+  test('the named commands, with the healings of their faults, make the same failure', async () => {
+    const { both, fork } = await explained(id);
+    expectNamedToFail(both, fork);
   });
 
   // To record another rule, add an empty file of its name and set `TEST_ALL=1`. Read whatever `UPDATE_GOLDEN=1` changes: the records judge nothing else.

@@ -1,10 +1,14 @@
 import { expect } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { samePlain } from '../../src/base/same.ts';
+import { isSameFailure } from '../../src/engine/fork/same-failure.ts';
 import { createEngine } from '../../src/engine/index.ts';
+import { engineOf } from '../../src/engine/testing.ts';
+import { endsOf } from '../../src/hunt/healing.ts';
 import type { RunRules } from '../../src/model/config.ts';
-import type { Fork } from '../../src/model/fork.ts';
+import { GRACE_US, type Fork } from '../../src/model/fork.ts';
 import type { TraceRecord } from '../../src/model/trace.ts';
+import { isContinuation } from '../../src/scenario/document/continuation.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { misorderedIn } from '../../src/ui/breaking/fork/misordered.ts';
 import { tellFork } from '../../src/ui/breaking/fork/tell-fork.ts';
@@ -75,6 +79,20 @@ export async function expectTrueCards(rule: string, both: Both, fork: Fork): Pro
     expect(text).not.toMatch(/undefined|NaN|\d{10}|\b(cdc|etcd|raft|raw|kv|txn)\.[a-z]/);
     for (const value of misorderedIn(fork) ?? []) expect(text).toContain(value);
   }
+}
+
+/** Runs only the commands that an explanation names, with the healings of their faults, unless that is the run itself. */
+export function expectNamedToFail({ scenario }: Both, { needs, origin }: Fork): void {
+  const healings = endsOf(scenario.commands).filter((_, i) => needs.all.includes(i));
+  const commands = scenario.commands.filter(
+    (each, i) => needs.all.includes(i) || healings.includes(each) || isContinuation(each),
+  );
+  if (scenario.commands.every((each) => each.at > origin.at || commands.includes(each))) return;
+  // Without its later commands, a run may come to rest before the harm.
+  const engine = engineOf({ ...scenario, commands, stopWhenDrained: false }, false);
+  const fails = () => engine.violations.some((each) => isSameFailure(each, origin, commands));
+  for (let at = origin.at; at <= origin.at + GRACE_US && !fails(); at += GRACE_US / 10) engine.advance(at);
+  expect(fails(), JSON.stringify(commands)).toBe(true);
 }
 
 export function expectStepToDecide(rule: string, { scenario }: Both, fork: Fork): void {

@@ -60,8 +60,8 @@ export function expectHarmTold(rule: RuleSpec, found: Both): void {
   if (rule.given === undefined) expect(halves?.alsoBroken ?? null).toBeNull();
   expectTrue(found);
   for (const words of [english, chinese])
-    expect(piecesOf(words(found.damage.says, found.guarantee)).filter(({ marked }) => marked)).toHaveLength(
-      1,
-    );
-  expect(english(found.damage.says, found.guarantee)).not.toContain('no longer holds');
+    expect(
+      piecesOf(words(found.damage.says, found.guarantee, String)).filter(({ marked }) => marked),
+    ).toHaveLength(1);
+  expect(english(found.damage.says, found.guarantee, String)).not.toContain('no longer holds');
 }

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
 import { changed } from '../../src/engine/outcome/testing.ts';
 import { storyOf } from '../../src/engine/testing.ts';
+import { TS_ZERO } from '../../src/model/ts.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
 import { withRule } from '../../src/scenario/rules/index.ts';
 import { withAndWithout } from '../../src/scenario/rules/with-and-without.ts';
@@ -42,7 +43,8 @@ test('a flaw of the real system is explained by the rule that it lacks', async (
 
 test('of two rules, the one behind the first violation is shown with its own harm', async () => {
   const scenario = own(withLightLoad(storyOf('lost-lease'), 15), ['R-SUICIDE', 'R-CKPT-MIN']);
-  const { rule, fork, lines } = await why(scenario);
+  const { both, rule, fork, lines } = await why(scenario);
+  expect(both.searched.tried, 'no rule that is off by default goes first').toEqual([rule]);
   const all = [...scenario.commands.keys()];
   const [first] = violatedWith(scenario, all);
   const mended = violatedWith({ ...scenario, rules: withRule(scenario.rules, rule ?? '', true) }, all);
@@ -67,6 +69,42 @@ test('lying disks have no rule, but their commands and their harm', async () => 
     value: { damage: { check: both.damage.check } },
   });
 }, 120_000);
+
+test('an unsafe recovery is told by the writes that it loses, and lost disks are called that', async () => {
+  const scenario = own(
+    storyOf('one-write', { commands: [], untilUs: 5_600_000 }),
+    [],
+    [
+      '0.5s kill process=store-1',
+      '2.5s put key=a value=1',
+      '2.6s loseDisk store=2',
+      '2.6s loseDisk store=3',
+      '2.6s restart process=store-1',
+      '4.6s removeFailedStores stores="2,3"',
+      '5.5s get key=a',
+    ],
+  );
+  const { both, lines } = await why(scenario);
+  expect(lines[0]).toBe(
+    'In this run, an unsafe recovery loses 1 acknowledged write, after 2 stores have lost their disks.',
+  );
+  expect(lines).toContain('2.600 s Store 2 loses its disk; store 3 loses its disk.');
+  expect(lines.at(-1)).toContain('The read of key a finds nothing');
+
+  // In a busy cluster, a check of the change stream notices the loss before any client does.
+  const says = ['snapshot-cut.not-sent', 1, 1, 1, TS_ZERO, 'a', TS_ZERO] as const;
+  const first = { at: 5_000_000, check: 'snapshot-cut', says, isForfeited: true };
+  const verdict = {
+    first,
+    forfeited: [first, both.damage],
+    rule: null,
+    remaining: [],
+    tried: [],
+    untried: 0,
+  };
+  const busy = () => Object.assign(startEngine(), { findRule: () => Promise.resolve(verdict) });
+  expect(await runBoth(busy, null, scenario)).toMatchObject({ value: { damage: both.damage } });
+});
 
 test('a subscription to another Region gets no card', async () => {
   const scenario = own(

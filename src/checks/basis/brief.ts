@@ -1,6 +1,12 @@
+import { excerpt } from '../../model/excerpt.ts';
+
 const CHARS_MAX = 24;
 
-/** A value as a violation tells it: its beginning. */
-export function brief(value: string | null): string | null {
-  return value !== null && value.length > CHARS_MAX ? `${value.slice(0, CHARS_MAX)}…` : value;
+/** A value as a violation tells it: its beginning, unless that is also the beginning of the `other` value that it is compared with. */
+export function brief(value: string | null, other: string | null = null): string | null {
+  return value === null ? null : excerpt(value, CHARS_MAX, [other]);
+}
+
+export function briefPair(a: string | null, b: string | null): readonly [string | null, string | null] {
+  return [brief(a, b), brief(b, a)];
 }

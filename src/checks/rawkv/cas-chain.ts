@@ -1,7 +1,7 @@
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Basis } from '../basis/basis.ts';
-import { brief } from '../basis/brief.ts';
+import { brief, briefPair } from '../basis/brief.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import type { Applied, EffectiveWrites, Proposal } from '../basis/effective-writes.ts';
@@ -84,12 +84,12 @@ class CasChain extends CheckBase {
     if (link.mixed) return;
     this.evaluations++;
     if (write.ts <= link.ts) {
-      const values = [brief(swap.value), brief(link.value)] as const;
+      const values = briefPair(swap.value, link.value);
       const says = ['cas-chain.earlier', write.key, ...values, write.ts, link.ts as Ts] as const;
       report(this.violation(applied, write.region, applied.store, says));
     } else if (link.ts > 0 && swap.expected !== link.value) {
       const { key: name, ts } = write;
-      const values = [brief(swap.expected), brief(link.value)] as const;
+      const values = briefPair(swap.expected, link.value);
       const says = ['cas-chain.broken', name, brief(swap.value), ts, ...values] as const;
       report(this.violation(applied, write.region, applied.store, says));
     }

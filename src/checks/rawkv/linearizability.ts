@@ -5,7 +5,7 @@ import type { Caveat } from '../../model/verdict.ts';
 import { keysNamed, someKeys } from '../../model/verdict.ts';
 import { isUndetermined } from '../../model/undetermined.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import { brief } from '../basis/brief.ts';
+import { brief, briefPair } from '../basis/brief.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import { ListChunks } from '../basis/chunks.ts';
@@ -202,13 +202,11 @@ function numberOf(value: string | null): number {
 
 function sayingOf(event: EventOf<'client.acked'>, begun: Begun, others: number): ViolationStatement {
   const { key, client, op, ts } = event;
-  const seen = brief(event.value);
-  if (op === 'get') return ['linearizability.read', key, client, seen, others];
+  if (op === 'get') return ['linearizability.read', key, client, brief(event.value), others];
   if (op !== 'cas') return ['linearizability.acknowledged', key, op, others];
-  const value = brief(begun.shown);
   return ts === 0
-    ? ['linearizability.not-swapped', key, value, seen, others]
-    : ['linearizability.swapped', key, value, others];
+    ? ['linearizability.not-swapped', key, ...briefPair(begun.shown, event.value), others]
+    : ['linearizability.swapped', key, brief(begun.shown), others];
 }
 
 export const linearizability: CheckSpec = { ...INFO, create: ({ keys }) => new Linearizability(keys) };

@@ -101,11 +101,11 @@ class ReadYourWrites extends CheckBase {
     if (event.value === null && event.ts >= read.floor.ts && this.mortal.isGone(event.key, event.ts)) return;
     if (read.newer.some((version) => version.value === event.value)) return;
     const { ts, value } = read.floor;
-    const what = [event.key, event.client, brief(event.value)] as const;
+    const what = [event.key, event.client, brief(event.value, value)] as const;
     const says: ViolationStatement =
       ts === 0
         ? ['read-your-writes.never-written', ...what]
-        : ['read-your-writes.older', ...what, brief(value), ts as Ts];
+        : ['read-your-writes.older', ...what, brief(value, event.value), ts as Ts];
     report(this.violation(record, 0, 0, says));
   }
 

@@ -2,7 +2,7 @@ import type { RegionId } from '../../model/ids.ts';
 import type { EventOf } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { Basis } from '../basis/basis.ts';
-import { brief } from '../basis/brief.ts';
+import { briefPair } from '../basis/brief.ts';
 import type { EffectiveTxns } from '../basis/effective-txns.ts';
 import type { Applied } from '../basis/effective-writes.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
@@ -116,8 +116,7 @@ class OldValue extends CheckBase {
         store,
         key,
         own.ts,
-        brief(oldValue),
-        brief(before.value),
+        ...briefPair(oldValue, before.value),
         before.ts,
       ] as const;
       report(this.violation(where, region, store, says));

@@ -7,7 +7,7 @@ import type { Ts } from '../../model/ts.ts';
 import { physicalMs, TS_ZERO } from '../../model/ts.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import type { Basis } from '../basis/basis.ts';
-import { brief } from '../basis/brief.ts';
+import { briefPair } from '../basis/brief.ts';
 import type { CheckInfo, CheckSpec, RecordFor, Report } from '../check.ts';
 import { CheckBase } from '../check.ts';
 import type { EffectiveTxns } from '../basis/effective-txns.ts';
@@ -142,7 +142,7 @@ class SnapshotIsolation extends CheckBase {
         const expected = seen?.value ?? null;
         if (got !== expected) {
           const read = [event.client, key, readTs] as const;
-          const versions = [brief(got), brief(expected), seen?.ts ?? TS_ZERO] as const;
+          const versions = [...briefPair(got, expected), seen?.ts ?? TS_ZERO] as const;
           const says = ['snapshot-isolation.wrong-version', ...read, ...versions] as const;
           report(this.violation(record, 0, 0, says));
         }

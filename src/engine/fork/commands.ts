@@ -1,7 +1,10 @@
+import { samePlain } from '../../base/same.ts';
+import { statementOf } from '../../model/actions/index.ts';
 import type { Card, CardEvent } from '../../model/fork.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { ofKind } from './lookups.ts';
 
 /** What a command does by itself, at its own moment. */
 const DIRECT: readonly TraceKind[] = [
@@ -11,6 +14,9 @@ const DIRECT: readonly TraceKind[] = [
   'process.resumed',
   'process.started',
 ];
+
+/** These stop several processes, so a card with a crash does not show what they do. */
+const OF_MANY = new Set<ScenarioCommand['do'] | undefined>(['killAz', 'disaster', 'rollingRestart']);
 
 /** The records without the faults, stops and starts of those commands that the harm can do without, so that no card shows them. */
 export function withoutNeedless(
@@ -33,11 +39,33 @@ export function commandsOffCards(
   kept: readonly number[],
 ): number[] {
   const shown = new Set<unknown>(cards.flatMap((card) => card.events));
-  const onCards = records.filter(({ event }) => shown.has(event)).map(commandsBehind(records, commands));
+  const drawn = records.filter(({ event }) => shown.has(event));
+  const onCards = [
+    ...drawn.map(commandsBehind(records, commands)),
+    ...schemaCommandsOf(drawn, records, commands),
+  ];
   const hasResultOnCard = (command: ScenarioCommand | undefined) =>
     command !== undefined &&
     cards.some((card) => card.events.some((event) => isResultOf(command, event, card.at)));
-  return kept.filter((place) => !onCards.includes(place) && !hasResultOnCard(commands[place]));
+  const isOnCard = (place: number) => onCards.includes(place) && !OF_MANY.has(commands[place]?.do);
+  return kept.filter((place) => !isOnCard(place) && !hasResultOnCard(commands[place]));
+}
+
+/** The places of the commands whose schema changes commit in `some` of a run's records. Those of one table commit in order. */
+export function schemaCommandsOf(
+  some: readonly TraceRecord[],
+  records: readonly TraceRecord[],
+  commands: readonly ScenarioCommand[],
+): number[] {
+  return ofKind(some, 'ddl.done').flatMap(({ n, event: { verb, table } }) => {
+    const earlier = ofKind(records, 'ddl.done').filter(
+      (each) => each.n < n && each.event.verb === verb && each.event.table === table,
+    );
+    const alike = commands.flatMap((each, i) =>
+      samePlain(statementOf(each), ['do.ddl', verb, table]) ? i : [],
+    );
+    return alike[earlier.length] ?? [];
+  });
 }
 
 function isResultOf(command: ScenarioCommand, event: CardEvent, at: SimTime): boolean {

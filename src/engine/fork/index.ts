@@ -1,13 +1,14 @@
 import type { Fork, Harm } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { cardsOf } from './cards.ts';
-import { choose } from './choose.ts';
-import { commandsOffCards, withoutNeedless } from './commands.ts';
+import { choose, pastOf } from './choose.ts';
+import { commandsOffCards, schemaCommandsOf, withoutNeedless } from './commands.ts';
 import { CONCERNS } from './concerns.ts';
 import { historyOf } from './history/index.ts';
 import { findNeeds } from './needs.ts';
 import { checksOf, originOf } from './origin.ts';
 import { findStep, recordHarm, within, type Work } from './search.ts';
+import { witnessesOf } from './witnesses.ts';
 
 export { findRule, judgeRule } from './rule.ts';
 export type { Work } from './search.ts';
@@ -28,10 +29,17 @@ export function* findFork({ scenario, rule, harm, violations }: Failure): Work<F
   const search =
     rule === null ? recordHarm(scenario, origin) : findStep(scenario, rule, checksOf(origin, harm), origin);
   const whole = yield* within([0, 0.5], search);
-  const { kept, isProved } = yield* within([0.5, 1], findNeeds(scenario, origin));
+  const past = pastOf(whole.broken.records, origin);
+  const evidence = witnessesOf(origin.says).flatMap((witness) => witness(past));
+  const witnessed = schemaCommandsOf(evidence, past, scenario.commands);
+  const { kept, isProved } = yield* within([0.5, 1], findNeeds(scenario, origin, witnessed));
   const records = withoutNeedless(whole.broken.records, scenario.commands, kept);
   const found = { ...whole, broken: { items: whole.broken.items, leases: whole.broken.leases, records } };
   const drawn = cardsOf(found, choose(found, origin, CONCERNS[rule ?? ''] ?? {}, isProved));
-  const needs = { commands: commandsOffCards(drawn.cards, records, scenario.commands, kept), isProved };
+  const needs = {
+    all: kept,
+    commands: commandsOffCards(drawn.cards, records, scenario.commands, kept),
+    isProved,
+  };
   return { ...drawn, needs, history: historyOf(whole, drawn, origin), origin, ending: found.ending };
 }

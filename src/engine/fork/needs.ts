@@ -1,9 +1,11 @@
+import { endsOf } from '../../hunt/healing.ts';
 import { Shrinker } from '../../hunt/shrink.ts';
 import { GRACE_US } from '../../model/fork.ts';
 import type { Harm } from '../../model/fork.ts';
 import { inOrder } from '../../scenario/document/commands.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { isSameFailure } from './same-failure.ts';
 import { play, type Work } from './search.ts';
 import { Trial } from './trial.ts';
 
@@ -17,12 +19,24 @@ export interface Needs {
   readonly isProved: boolean;
 }
 
-/** Finds the commands that a harm needs. The hunt's shrinker chooses which to leave out, and trials tell it whether the check still fails. */
-export function* findNeeds(scenario: ScenarioDoc, harm: Harm): Work<Needs> {
+/**
+ * Finds the commands that a harm needs. The hunt's shrinker chooses which to leave out, and trials tell it whether the same failure still
+ * comes. The cards show what the commands at the places `witnessed` did, so a failure without one of those is another.
+ */
+export function* findNeeds(scenario: ScenarioDoc, harm: Harm, witnessed: readonly number[]): Work<Needs> {
   const { at, check, says } = harm;
   const places = scenario.commands.flatMap((each, i) => (each.at <= at && !isContinuation(each) ? i : []));
+  const ends = endsOf(scenario.commands).filter((_, i) => places.includes(i));
   // Without its continuation a run has another load, and without the later commands it may end before the harm.
-  const fixed = scenario.commands.filter((_, i) => !places.includes(i));
+  // Those are put off until after a trial, so that none stands in for a command that is left out.
+  const fixed = scenario.commands
+    .filter((_, i) => !places.includes(i))
+    .map((each) =>
+      isContinuation(each) || ends.includes(each)
+        ? each
+        : { ...each, at: Math.max(each.at, at + GRACE_US + 1) },
+    );
+  const isHarm = (found: Harm) => isSameFailure(found, harm, scenario.commands);
   const finding = { check, says, words: '', at, seenAt: at };
   const commands = scenario.commands.filter((_, i) => places.includes(i));
   const shrinker = new Shrinker(
@@ -35,7 +49,12 @@ export function* findNeeds(scenario: ScenarioDoc, harm: Harm): Work<Needs> {
     for (const [i, job] of jobs.entries()) {
       left *= 0.85;
       const whole = { ...scenario, commands: inOrder([...fixed, ...job.scenario.commands]) };
-      const { fails, events } = yield* tryOut(whole, harm, keyframes, 1 - left);
+      const isAlike = scenario.commands.every(
+        (each, place) => !witnessed.includes(place) || whole.commands.includes(each),
+      );
+      const { fails, events } = isAlike
+        ? yield* tryOut(whole, harm, isHarm, keyframes, 1 - left)
+        : { fails: false, events: 0 };
       const answer = { scenario: job.scenario, finding: fails ? finding : null, control: null };
       if (!shrinker.hear({ ...answer, print: NO_PRINT, events, refused: [] }, i)) break;
     }
@@ -43,7 +62,13 @@ export function* findNeeds(scenario: ScenarioDoc, harm: Harm): Work<Needs> {
 }
 
 /** Runs with the same first commands are the same up to the next one, so each goes on from a keyframe of an earlier one. */
-function* tryOut(scenario: ScenarioDoc, harm: Harm, keyframes: Map<string, Trial>, share: number) {
+function* tryOut(
+  scenario: ScenarioDoc,
+  harm: Harm,
+  isHarm: (found: Harm) => boolean,
+  keyframes: Map<string, Trial>,
+  share: number,
+) {
   const until = harm.at + GRACE_US;
   const moments = [...new Set(scenario.commands.flatMap(({ at }) => (at > 0 && at <= until ? at - 1 : [])))];
   const keyAt = (moment: number) => keyOf(scenario.commands, moment);
@@ -52,7 +77,7 @@ function* tryOut(scenario: ScenarioDoc, harm: Harm, keyframes: Map<string, Trial
   const trial = newest?.withCommandsOf(scenario) ?? Trial.of(scenario, '', false, harm);
   const { world } = trial.run;
   const before = world.handled;
-  const fails = () => trial.violates([harm.check]);
+  const fails = () => trial.violations.some(isHarm);
   for (const moment of moments.filter((each) => each > world.now)) {
     yield* play(trial, moment, fails, share);
     if (world.now === moment && !fails() && keyframes.size < KEYFRAMES_MAX)

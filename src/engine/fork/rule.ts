@@ -1,7 +1,7 @@
 import { GRACE_US } from '../../model/fork.ts';
 import type { Harm, RuleVerdict } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { GUARDED_RULES, holds } from '../../scenario/rules/index.ts';
+import { GUARDED_RULES, holds, withRule } from '../../scenario/rules/index.ts';
 import { play, type Work } from './search.ts';
 import { Trial } from './trial.ts';
 
@@ -10,27 +10,50 @@ const CANDIDATES_MAX = 12;
 
 /** Finds the rule whose absence causes a run's first violation, by running it again with each rule that is off switched on. */
 export function* findRule(scenario: ScenarioDoc): Work<RuleVerdict> {
-  const first = yield* firstHarm(scenario);
+  const harms = yield* firstHarms(scenario);
+  const [first] = harms;
   if (first === undefined) return { first: null, rule: null, remaining: [], tried: [], untried: 0 };
-  // Any rule changes the timing, and may avoid a race by chance. So those that this check guards go first.
+  // Any rule changes the timing, and may avoid a race by chance. So those that this check guards go first, and among equals
+  // those that were switched off go before those that are off by default.
   const guards = (id: string) =>
     GUARDED_RULES.some((rule) => rule.id === id && rule.guards.includes(first.check));
+  const isSwitched = (id: string) => scenario.rules.off.includes(id);
   const off = GUARDED_RULES.flatMap(({ id }) => (holds(scenario.rules, id) ? [] : id)).sort(
-    (a, b) => Number(guards(b)) - Number(guards(a)),
+    (a, b) => Number(guards(b)) - Number(guards(a)) || Number(isSwitched(b)) - Number(isSwitched(a)),
   );
   const tried = off.slice(0, CANDIDATES_MAX);
   const untried = off.length - tried.length;
   const hasIt = (found: readonly Harm[]) =>
     found.some(({ check, at }) => check === first.check && at <= first.at + GRACE_US);
+  const harmed = { first, forfeited: harms.filter(({ isForfeited }) => isForfeited) };
   for (const [i, rule] of tried.entries()) {
     const remaining = yield* firstViolations(
       Trial.of(scenario, rule, true, first),
       hasIt,
       (i + 1) / (tried.length + 1),
     );
-    if (!hasIt(remaining)) return { first, rule, remaining, tried: tried.slice(0, i + 1), untried: 0 };
+    if (!hasIt(remaining)) return { ...harmed, rule, remaining, tried: tried.slice(0, i + 1), untried: 0 };
   }
-  return { first, rule: null, remaining: [], tried, untried };
+  const together = yield* neededTogether(tried, function* (ids) {
+    const rules = ids.reduce((all, id) => withRule(all, id, true), scenario.rules);
+    const trial = Trial.of({ ...scenario, rules }, '', false, first);
+    return !hasIt(yield* firstViolations(trial, hasIt, tried.length / (tried.length + 1)));
+  });
+  return { ...harmed, rule: null, remaining: [], tried, untried, together };
+}
+
+/** The rules that prevent a harm together, of `rules` that each fail to do so alone. Empty if it comes with all of them, too. */
+export function* neededTogether(
+  rules: readonly string[],
+  prevents: (rules: readonly string[]) => Work<boolean>,
+): Work<readonly string[]> {
+  if (rules.length < 2 || !(yield* prevents(rules))) return [];
+  let needed = rules;
+  for (const id of rules.toReversed()) {
+    const others = needed.filter((each) => each !== id);
+    if (others.length > 1 && (yield* prevents(others))) needed = others;
+  }
+  return needed;
 }
 
 /** What still breaks in a run once it has a rule. */
@@ -39,15 +62,14 @@ export function* judgeRule(scenario: ScenarioDoc, rule: string): Work<RuleVerdic
   return { first: null, rule, remaining, tried: [rule], untried: 0 };
 }
 
-/** A violation is nobody's choice, so it goes before any damage. */
-function* firstHarm(scenario: ScenarioDoc): Work<Harm | undefined> {
-  const hasAny = ({ length }: readonly Harm[]) => length > 0;
+/** The run's first violation, which is nobody's choice. Without one, the first damage that each check finds. */
+function* firstHarms(scenario: ScenarioDoc): Work<Harm[]> {
   const trial = Trial.of(scenario, '', false, {});
-  const [violation] = yield* firstViolations(trial, hasAny, 0);
-  if (violation !== undefined || !trial.hasDamage) return violation;
+  const violations = yield* firstViolations(trial, ({ length }) => length > 0, 0);
+  if (violations.length > 0 || !trial.hasDamage) return violations.slice(0, 1);
   const forfeited = { isForfeited: true };
-  const [damage] = yield* firstViolations(Trial.of(scenario, '', false, forfeited), hasAny, 0);
-  return damage && { ...damage, ...forfeited };
+  const damage = yield* firstViolations(Trial.of(scenario, '', false, forfeited), () => false, 0);
+  return damage.map((each) => ({ ...each, ...forfeited }));
 }
 
 /** The first violation of each check in a trial, up to its end or until `isEnough`. */

@@ -83,6 +83,10 @@ export class Trial {
     return copy;
   }
 
+  get violations(): readonly Harm[] {
+    return this.judges.violations;
+  }
+
   /** On any store, unless one is given. */
   violates(checks: readonly string[], store?: StoreId): boolean {
     return this.judges.violations.some(

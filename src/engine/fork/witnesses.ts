@@ -182,7 +182,7 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
     return [
       seen('raw.proposed', (event) => event.key === key && event.ts === ts),
       seen('txn.commit-proposed', (event) => event.key === key && event.ts === ts),
-      seen('cdc.sent', (event) => event.key === key && event.ts === ts),
+      seen('cdc.sent', (event) => event.store === store && event.key === key && event.ts === ts),
       seen(
         'cdc.resolved',
         (event) => event.store === store && event.ts === resolved && event.requestIds.includes(request),

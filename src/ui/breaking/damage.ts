@@ -1,3 +1,4 @@
+import type { Outcome } from '../../model/outcome.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { ViolationStatement } from '../../model/words/violations/index.ts';
@@ -66,6 +67,10 @@ export function violationsOf(records: readonly TraceRecord[]): Damage[] {
 /** Whether the run with the rule, whose first violations are `remaining`, is still free of this one at about its time. */
 export function isPrevented({ check, at }: Damage, remaining: readonly Damage[]): boolean {
   return !remaining.some((each) => each.check === check && each.at <= at + GRACE_US);
+}
+
+export function lostWritesIn({ damage }: Outcome): number {
+  return damage.reduce((sum, says) => sum + (says[0] === 'damage.writes-lost' ? says[1] : 0), 0);
 }
 
 const sizeOf = (says: ViolationStatement): number => (says[0] === 'checkpoint-soundness.lacks' ? says[6] : 0);

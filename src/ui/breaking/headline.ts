@@ -1,19 +1,27 @@
-import type { Fork } from '../../model/fork.ts';
+import type { Fork, Harm } from '../../model/fork.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { say, tellCheck } from '../strings/index.ts';
-import { withShortKeys } from './fork/short-keys.ts';
+import { Quotes, unmarked } from './fork/quotes.ts';
 import type { Both } from './run-both.ts';
 
 /** What went wrong, in one sentence. The fork comes later, and may show that the rule does not help. */
 export function headlineOf(both: Both, fork: Fork | null): string {
   const { lacking, inSpite, failsAnyway } = say.breaking;
-  const damage = fork === null ? damageWords(both) : withShortKeys(damageWords(both), fork);
+  const damage = damageWords(both, new Quotes(both, fork));
   if (both.rule === null) return inSpite(damage);
   return fork?.ending === 'harmed' ? failsAnyway : lacking(damage);
 }
 
-function damageWords({ damage, receipt, guarantee }: Both): string {
+function damageWords({ scenario, damage, lostWrites, receipt, guarantee }: Both, quotes: Quotes): string {
+  if (lostWrites > 0) return say.breaking.writesLost(lostWrites, disksLostIn(scenario, damage));
   if (receipt?.form === 'rows') return say.breaking.keysWrong(receipt.differing, receipt.claim);
   if (receipt?.found.label === 'copiedSum' && receipt.holds === false)
     return say.breaking.tornSum(String(receipt.found.value), String(receipt.told.value));
-  return say.damage(damage.says, tellCheck(damage.check, guarantee));
+  return say.damage(damage.says, tellCheck(damage.check, guarantee), (key) => unmarked(quotes.key(key)));
+}
+
+/** How many stores had lost their disks at the last unsafe recovery before the damage. */
+function disksLostIn({ commands }: ScenarioDoc, damage: Harm): number {
+  const last = commands.findLastIndex((each) => each.do === 'removeFailedStores' && each.at <= damage.at);
+  return new Set(commands.flatMap((each, i) => (each.do === 'loseDisk' && i < last ? each.store : []))).size;
 }

@@ -1,5 +1,5 @@
 import { say } from '../strings/index.ts';
-import { short } from '../base/short.ts';
+import { asBalance, keyInSentence, short } from '../base/short.ts';
 import type { Receipt, RowsReceipt, Slip, ValueReceipt } from './receipt-data.ts';
 import './receipt.css';
 
@@ -25,21 +25,21 @@ function verdictOf({ holds }: Receipt): keyof typeof SIGNS {
 
 const SIGNS = { right: '✓', wrong: '✗', undecided: '?' };
 
-/** A row of the bank is told by its balance. */
-function shown(value: Slip['value']): string {
+/** A value that stands beside an `other` one. */
+function shown(value: Slip['value'], other: Slip['value']): string {
   if (value === null) return say.breaking.nothing;
-  return typeof value === 'number'
-    ? String(value)
-    : short(value.replace(/^(?:balance|amount)=(\S+).*/, '$1'));
+  if (typeof value === 'number') return String(value);
+  const others = typeof other === 'string' ? [other] : [];
+  return asBalance(value, others) ?? short(value, others);
 }
 
 function OneValue({ receipt }: { receipt: ValueReceipt }) {
   const { told, found, sign, waitUs } = receipt;
   return (
     <div className="receipt-value">
-      <SlipCard slip={told} />
+      <SlipCard slip={told} other={found.value} />
       <span className="receipt-sign">{sign ?? SIGNS[verdictOf(receipt)]}</span>
-      <SlipCard slip={found} waitUs={waitUs} />
+      <SlipCard slip={found} other={told.value} waitUs={waitUs} />
     </div>
   );
 }
@@ -56,9 +56,11 @@ const WITH_KEY: ReadonlySet<Slip['label']> = new Set([
 
 function SlipCard({
   slip: { label, of = '', at, value },
+  other,
   waitUs,
 }: {
   slip: Slip;
+  other: Slip['value'];
   waitUs?: number | undefined;
 }) {
   const words = say.receipt;
@@ -67,12 +69,12 @@ function SlipCard({
     <p className="receipt-slip">
       <small>
         {at !== null && `${(at / 1e6).toFixed(2)} s: `}
-        {!hasKey && of !== '' && `${of}: `}
+        {!hasKey && of !== '' && `${keyInSentence(of)}: `}
         {words.labels[label]}
       </small>{' '}
       <b>
-        {hasKey && <span data-long={of.length > 4 || undefined}>{of}=</span>}
-        {shown(value)}
+        {hasKey && <span data-long={of.length > 4 || undefined}>{keyInSentence(of)}=</span>}
+        {shown(value, other)}
       </b>
       {waitUs !== undefined && <small> {words.wait((waitUs / 1e6).toFixed(1))}</small>}
     </p>
@@ -101,10 +103,15 @@ function Rows({ receipt: { claim, differing, rows, holds } }: { receipt: RowsRec
         <tbody>
           {rows.map(({ key, told, found, status }) => (
             <tr key={key}>
-              <th scope="row">{key}</th>
-              <td>{shown(told)}</td>
+              <th scope="row">
+                {keyInSentence(
+                  key,
+                  rows.map((row) => row.key),
+                )}
+              </th>
+              <td>{shown(told, found)}</td>
               <td className="receipt-sign">{status === 'equal' ? '=' : '≠'}</td>
-              <td data-found="">{shown(found)}</td>
+              <td data-found="">{shown(found, told)}</td>
               <td data-status="">{status === 'equal' ? '' : words.statuses[status]}</td>
             </tr>
           ))}

@@ -3,21 +3,22 @@ import type { WriteRow } from '../../model/journal.ts';
 import { formatDuration, formatMoment } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Rect } from '../base/geometry.ts';
+import { keyInSentence } from '../base/short.ts';
 import { endOf } from '../chart/latency.ts';
 import type { Readout } from '../chart/readout.ts';
 import { say } from '../strings/index.ts';
 
-/** A key can be kilobytes long. */
-const KEY_LETTERS_MAX = 32;
 /** A tip stands below its point unless the chart has less room than this there. */
 const TIP_PX = 54;
 
 /** What pointing at a write's dot shows. */
 export function writeWords(write: WriteRow, now: SimTime): string {
   const words = say.range.write;
-  const letters = [...write.key];
-  const key = letters.length > KEY_LETTERS_MAX ? `${letters.slice(0, KEY_LETTERS_MAX).join('')}…` : write.key;
-  const took = [formatDuration(endOf(write, now).value), words[fateOf(write, now)], `${write.op} ${key}`];
+  const took = [
+    formatDuration(endOf(write, now).value),
+    words[fateOf(write, now)],
+    `${write.op} ${keyInSentence(write.key)}`,
+  ];
   return `${took.filter((part) => part !== '').join(' · ')}\n${words.sent(formatMoment(write.at), write.retries)}`;
 }
 

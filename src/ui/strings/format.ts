@@ -1,3 +1,4 @@
+import { differ } from '../../model/excerpt.ts';
 import { formatDuration, US_PER_S } from '../../model/time.ts';
 import { physicalMs, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
@@ -131,7 +132,16 @@ export function distanceWords(us: number): string {
   return `${Math.round(us / 10) / 100} ms`;
 }
 
-/** Values of workloads begin with their key and are padded with dots; only what stands between tells them apart. */
-export function withoutPadding(value: string): string {
-  return value.replace(/\.{3,}…?$/, '').replace(/^[^=]*k\d+=/, '#');
+/**
+ * A workload's value is its key, a number and dots, and only the number is shown. Any other value loses the dots that pad it, unless only
+ * they tell it from one of `others`. An ellipsis of three dots is no padding.
+ */
+export function withoutPadding(value: string, others: readonly (string | null)[] = []): string {
+  const number = /^[^=]*t\d{3,}k\d{4,}=(\d+)(?:\.|…?$)/.exec(value)?.[1];
+  if (number !== undefined) return `#${number}`;
+  const bare = (text: string) => text.replace(/\.{4,}…?$/, '');
+  const hasTwin = others.some(
+    (other) => other !== null && differ(other, value) && bare(other) === bare(value),
+  );
+  return hasTwin ? value : bare(value);
 }

@@ -115,7 +115,7 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
 
 function StepButtons({ shown, count, move }: { shown: number; count: number; move: (by: number) => void }) {
   return (
-    <span className="fork-steps">
+    <span className="fork-steps" data-not-pictured="">
       <button
         type="button"
         className="btn"
@@ -145,14 +145,15 @@ type Told = ReturnType<typeof tellFork>;
 function Endings(props: ForkProps & { told: Told; without: string; pair: readonly string[] | null }) {
   const { fork, both, told, without, pair, onOpen } = props;
   const { rule, searched } = both;
+  const { tried, untried, together = [] } = searched;
   const { open, withRule, withRuleAlways, noStep, endings } = words();
   const step = fork.cards.findIndex(({ isStep }) => isStep);
   return (
     <div className="fork-endings">
       {rule === null ? (
         <div className="fork-saved" data-ending="harmed">
-          <h2>{searched.untried === 0 ? words().noRule : words().noRuleFound}</h2>
-          <p>{words().tried(searched.tried, searched.untried)}</p>
+          <h2>{untried === 0 ? words().noRule : words().noRuleFound}</h2>
+          <p>{together.length > 0 ? words().together(together) : words().tried(tried, untried)}</p>
         </div>
       ) : (
         <div className="fork-saved" data-ending={fork.ending}>

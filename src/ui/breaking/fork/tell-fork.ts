@@ -1,5 +1,6 @@
 import { must } from '../../../base/assert.ts';
 import { isSlow, type Arrow, type Card, type CardEvent, type Fork, type Harm } from '../../../model/fork.ts';
+import { RAW_ACTIONS } from '../../../model/actions/raw.ts';
 import { withStageNames } from '../../../model/log.ts';
 import { formatDuration, US_PER_S, type SimTime } from '../../../model/time.ts';
 import { formatTs, type Ts } from '../../../model/ts.ts';
@@ -7,12 +8,11 @@ import { answerFor } from '../../../model/words/violations/cases.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../../scenario/document/document.ts';
 import { withZoneNames } from '../../base/zone-name.ts';
 import { stepWords } from '../../state/command-words.ts';
-import { short } from '../../base/short.ts';
 import { forkEn, type ForkWords } from '../../strings/en/fork/index.ts';
 import type { Names } from '../../strings/fork-words.ts';
-import { lateWords, say, tell } from '../../strings/index.ts';
+import { lateWords, tell } from '../../strings/index.ts';
 import type { Receipt } from '../../causes/receipt-data.ts';
-import { shortKeysOf, withShortKeys } from './short-keys.ts';
+import { outsideQuotes, Quotes, unmarked } from './quotes.ts';
 import type { Both } from '../run-both.ts';
 
 export interface ToldCard extends Card {
@@ -38,24 +38,29 @@ export const moment = (at: SimTime): string => `${(at / US_PER_S).toFixed(3)} s`
 /** A fork in the language of the page. */
 export function tellFork(fork: Fork, both: Both) {
   const rule = both.rule?.id ?? '';
-  const names = namesIn(fork);
+  const quotes = new Quotes(both, fork);
+  const names = namesIn(fork, quotes);
   const tellCard = (card: Card): ToldCard => {
     const who = card.process;
-    const parts = [eventsOn(card, { ...names, who }), ...notesOn(card, fork)].filter((part) => part !== '');
-    const text = parts.map((part) => sentence(withShortKeys(part, fork))).join(' ');
+    const parts = [eventsOn(card, { ...names, who }, both.scenario), ...notesOn(card, fork)].filter(
+      (part) => part !== '',
+    );
+    const text = parts.map(sentence).join(' ');
     const lane = laneName(who);
     const subject = text.startsWith(lane) && parts.length === 1 ? words().it : `${who} `;
     return { ...card, lane, text, lapse: card.isStep ? sentence(subject + words().lapses[rule]) : '' };
   };
   const cards = fork.cards.map(tellCard);
-  const later = laterIn(both, fork.origin, names);
+  const tellHarm = ({ says }: Harm) =>
+    sentence(answerFor(words().harms, says)?.(names) ?? tell(quotes.inStatement(says)));
+  const later = laterIn(both, fork.origin, tellHarm);
   return {
     cards,
-    needs: needsOf(fork, both.scenario),
-    origin: capitalized(withShortKeys(tellHarm(fork.origin, names), fork)),
-    later: later && withShortKeys(later, fork),
+    needs: needsOf(fork, both.scenario, quotes),
+    origin: tellHarm(fork.origin),
+    later,
     instead: fork.instead.map(tellCard),
-    keys: [...shortKeysOf(fork)].map(([key, name]) => words().fullKey(name, key)),
+    keys: [...quotes.letters].map(([key, letter]) => words().fullKey(letter, quotes.spelt(key))),
     /** With every transaction numbered by now. */
     names,
   };
@@ -63,28 +68,42 @@ export function tellFork(fork: Fork, both: Both) {
 
 export const laneName = (who: string): string => (who === '' ? words().network : capitalized(named(who)));
 
-/** With servers named as on the stage, and keys by their letters. */
-export const shortened = (text: string, fork: Fork): string => named(withShortKeys(text, fork));
+/** Words that were made with a fork's `names`, as they are shown. */
+export const finished = (text: string): string => unmarked(named(text));
+
+const isRequest = (command: ScenarioCommand): boolean =>
+  command.do in RAW_ACTIONS || command.do === 'read' || 'txn' in command;
 
 /** The commands that no card shows. The application's requests come last, as the cards have their outcome. */
-function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc) {
+function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: Quotes) {
   const all = needs.commands.flatMap((place) => commands[place] ?? []);
-  const isRequest = (command: ScenarioCommand) =>
-    'key' in command
-      ? command.do !== 'splitRegion'
-      : 'txn' in command || 'keys' in command || 'pairs' in command;
   const first = all.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
-  const tellCommand = (command: ScenarioCommand) =>
-    words().commandAt(named(withZoneNames(stepWords(command, commands), cluster)), moment(command.at));
+  const tellCommand = (command: ScenarioCommand) => {
+    const key = 'key' in command ? command.key : undefined;
+    const text = stepWords(
+      key === undefined ? command : Object.assign({}, command, { key: quotes.name(key) }),
+      commands,
+    );
+    // A request is told as it was typed.
+    const told = isRequest(command) ? text : outsideQuotes(text, (own) => withZoneNames(named(own), cluster));
+    return words().commandAt(told, moment(command.at));
+  };
   return {
     named: first.map(tellCommand),
     folded: all.filter((each) => !first.includes(each)).map(tellCommand),
   };
 }
 
-function eventsOn({ events, healedAt }: Card, names: Names): string {
+function eventsOn({ at, events, healedAt }: Card, names: Names, { commands }: ScenarioDoc): string {
+  // The trace records a lost disk as a crash.
+  const losesDisk = (process: string) =>
+    commands.some((each) => each.do === 'loseDisk' && each.at === at && process === `store-${each.store}`);
   const told = events
-    .map((event) => (words().events[event.kind] as (event: CardEvent, names: Names) => string)(event, names))
+    .map((event) =>
+      event.kind === 'process.crashed' && losesDisk(event.process)
+        ? words().losesDisk(event.process)
+        : (words().events[event.kind] as (event: CardEvent, names: Names) => string)(event, names),
+    )
     .join(words().and);
   return healedAt === null ? told : words().until(told, moment(healedAt));
 }
@@ -108,21 +127,18 @@ function notesOn(card: Card, { cards, arrows }: Fork): string[] {
   ];
 }
 
-const tellHarm = ({ says }: Harm, names: Names): string =>
-  sentence(answerFor(words().harms, says)?.(names) ?? tell(says));
-
 /** The headline's harm, if the cards lead to only its first case. A crash between the two may be what made it last. */
-function laterIn({ damage, receipt, receiptAt, crashes }: Both, origin: Harm, names: Names): string | null {
-  const total = totalOf(receipt) ?? (damage.says[0] === origin.says[0] ? null : tellHarm(damage, names));
+function laterIn(
+  { damage, receipt, receiptAt, crashes }: Both,
+  origin: Harm,
+  tellHarm: (harm: Harm) => string,
+): string | null {
+  const total = totalOf(receipt) ?? (damage.says[0] === origin.says[0] ? null : tellHarm(damage));
   if (total === null) return null;
   const [crash, ...more] = crashes.filter(({ at }) => at > origin.at);
   const then = crash === undefined ? '' : `${sentence(words().thenCrash(crash.process, more.length))} `;
   return `${then}${words().later(moment(receiptAt))} ${total}`;
 }
-
-/** A row of the bank is told by its balance. */
-const value = (text: string | null): string =>
-  text === null ? say.breaking.nothing : (/^(?:balance|amount)=(\S+)/.exec(text)?.[1] ?? `“${short(text)}”`);
 
 function totalOf(receipt: Receipt | null): string | null {
   if (receipt?.holds !== false) return null;
@@ -146,37 +162,38 @@ export function tellArrow({ messages }: Arrow): string {
 }
 
 const named = (text: string): string =>
-  withStageNames(text.replaceAll(/\br-store-/g, `${words().downstream} store-`));
+  outsideQuotes(text, (own) => withStageNames(own.replaceAll(/\br-store-/g, `${words().downstream} store-`)));
 
 /** Keys and ids keep their case. */
 const capitalized = (text: string): string =>
   text.replace(/^(?:[a-z]{2,}|a(?= [a-z]{3}))(?= )/, (word) => word.charAt(0).toUpperCase() + word.slice(1));
 
-const sentence = (text: string): string => words().sentence(capitalized(named(text)).replace(/[.。]$/, ''));
+const sentence = (text: string): string =>
+  unmarked(words().sentence(capitalized(named(text)).replace(/[.。]$/, '')));
 
-function namesIn({ cards, origin: { says } }: Fork): Names {
+function namesIn({ cards, origin: { says } }: Fork, quotes: Quotes): Names {
   const harmed = new Set<unknown>(says);
   const transactions: Ts[] = [];
   return {
     who: '',
     entry: says[0] === 'state-machine-safety.other-command' ? says[3] : 0,
     hasRegions: cards.some(({ events }) => events.some(({ kind }) => kind.startsWith('region.'))),
-    key: (key) => (/^[a-z]+$/i.test(key) ? `key ${key}` : key),
+    key: (key) => quotes.key(key),
     ts: formatTs,
     granted: (last, count) => formatTs(harmed.has(last) ? last : ((last - count + 1) as Ts)),
-    value,
+    value: (value) => quotes.value(value),
     txn(startTs) {
       const index = transactions.indexOf(startTs);
       return index < 0 ? words().transaction(transactions.push(startTs)) : `T${index + 1}`;
     },
     rows(keys, values) {
-      const rows = keys.map((key, i) => `${key} = ${value(values[i] ?? null)}`);
+      const rows = keys.map((key, i) => `${quotes.bareKey(key)} = ${quotes.value(values[i] ?? null)}`);
       return rows[keys.findIndex((key) => harmed.has(key))] ?? rows.slice(0, 2).join(', ');
     },
     change({ keys, tss }) {
       const scores = keys.map((key, i) => Number(harmed.has(key)) + Number(harmed.has(tss[i])));
       const index = scores.indexOf(Math.max(...scores));
-      return [keys[index] ?? '', formatTs(tss[index] as Ts)];
+      return [quotes.bareKey(keys[index] ?? ''), formatTs(tss[index] as Ts)];
     },
     tell,
   };

@@ -14,7 +14,7 @@ import type { ProcessId } from '../../../../model/ids.ts';
 import type { SimTime } from '../../../../model/time.ts';
 import { brief } from '../../../strings/format.ts';
 import type { BarNames, Names } from '../../../strings/fork-words.ts';
-import { laneName, shortened, words } from '../tell-fork.ts';
+import { finished, laneName, words } from '../tell-fork.ts';
 
 /** How a bar is drawn. What is `owed` should have happened by now. */
 export type Look = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
@@ -90,13 +90,12 @@ const AT_ONCE_US = 100_000;
 /** A history in the language of the page, with nothing left to look up. */
 export function tellHistory(fork: Fork, history: History, names: Names): ToldHistory {
   const { cards, origin } = fork;
-  const short = (text: string) => shortened(text, fork);
   const markOf = (event: MarkEvent | undefined) => {
     const tell =
       event && (words().history.marks[event.kind] as ((own: MarkEvent, n: Names) => string) | undefined);
-    return event === undefined || tell === undefined ? '' : short(tell(event, names));
+    return event === undefined || tell === undefined ? '' : finished(tell(event, names));
   };
-  const labels = history.bars.map((bar) => short(labelOf(bar, history, names)));
+  const labels = history.bars.map((bar) => finished(labelOf(bar, history, names)));
   const bars = joined(history.bars, labels);
   const marks = cards.flatMap(({ at, process, events, isStep }, card): ToldMark => {
     const own = history.bars.findIndex(
@@ -143,7 +142,7 @@ export function tellHistory(fork: Fork, history: History, names: Names): ToldHis
         number,
         number,
       ],
-      label: short(overlapLabel(overlap, history, names)),
+      label: finished(overlapLabel(overlap, history, names)),
     })),
     saved: history.differences.flatMap((each) => {
       const mark = tellDifference(each);

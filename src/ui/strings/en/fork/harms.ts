@@ -74,7 +74,7 @@ export const harms: readonly Case<(names: Names) => string>[] = [
     ['snapshot-cut.out-of-order'],
     ([_id, _region, _request, _store, key, ts, skipped, skippedTs]) =>
       (n) =>
-        `${n.key(key)} of ${n.ts(ts)} is sent, but the earlier ${skipped} of ${n.ts(skippedTs)} was skipped`,
+        `${n.key(key)} of ${n.ts(ts)} is sent, but the earlier ${n.key(skipped)} of ${n.ts(skippedTs)} was skipped`,
   ),
   when(
     ['checkpoint-soundness.lacks'],
@@ -116,13 +116,13 @@ export const harms: readonly Case<(names: Names) => string>[] = [
     ['txn-atomicity.half'],
     ([, , startTs, committed, , rolledBack]) =>
       (n) =>
-        `${n.txn(startTs)} is committed on ${committed}, and rolled back on ${rolledBack}`,
+        `${n.txn(startTs)} is committed on ${n.key(committed)}, and rolled back on ${n.key(rolledBack)}`,
   ),
   when(
     ['txn-atomicity.carried-in-part'],
     ([, , key, , missing]) =>
       (n) =>
-        `The downstream cluster has a transaction’s ${n.key(key)}, but not its ${missing}`,
+        `The downstream cluster has a transaction’s ${n.key(key)}, but not its ${n.key(missing)}`,
   ),
   when(
     ['bank-sum.other-sum'],
@@ -192,9 +192,9 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['target-contents.differs'],
-    ([, , target, wrong, all]) =>
+    ([, , target]) =>
       () =>
-        `${target} has ${wrong} of ${all} rows wrong or missing`,
+        `The checkpoint has passed changes whose rows are wrong or missing in ${target}`,
   ),
   when(
     ['ddl-once.piled-up'],

@@ -36,6 +36,7 @@ export const forkEn = {
   via: (process: string) => `via ${process}`,
   messages: { resolved: 'resolved ts', reply: 'reply', other: 'message' },
   later: (moment: string) => `In all, by ${moment}:`,
+  losesDisk: (store: string) => `${store} loses its disk`,
   thenCrash: (process: string, more: number) =>
     more === 0 ? `then ${process} crashes` : `then ${more + 1} processes crash`,
   keysDiffer: (keys: number) =>
@@ -52,6 +53,8 @@ export const forkEn = {
     `${isMore ? '; ' : ''}${count} ${isMore ? 'more ' : ''}${count === 1 ? 'command' : 'commands'}`,
   noRule: 'No single rule prevents this',
   noRuleFound: 'No rule was found that prevents this',
+  together: (rules: readonly string[]) =>
+    `These rules are off, and prevent it only together: ${rules.join(', ')}.`,
   tried: (rules: readonly string[], untried: number) =>
     rules.length === 0
       ? 'Every rule is on.'

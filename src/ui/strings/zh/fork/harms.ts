@@ -73,7 +73,7 @@ export const harms: readonly Case<(names: Names) => string>[] = [
     ['snapshot-cut.out-of-order'],
     ([_id, _region, _request, _store, key, ts, skipped, skippedTs]) =>
       (n) =>
-        `${n.key(key)} 在 ${n.ts(ts)} 的变更已发出，但更早的 ${skipped}（${n.ts(skippedTs)}）被跳过了`,
+        `${n.key(key)} 在 ${n.ts(ts)} 的变更已发出，但更早的 ${n.key(skipped)}（${n.ts(skippedTs)}）被跳过了`,
   ),
   when(
     ['checkpoint-soundness.lacks'],
@@ -115,13 +115,13 @@ export const harms: readonly Case<(names: Names) => string>[] = [
     ['txn-atomicity.half'],
     ([, , startTs, committed, , rolledBack]) =>
       (n) =>
-        `${n.txn(startTs)} 在 ${committed} 上已提交，在 ${rolledBack} 上却被回滚`,
+        `${n.txn(startTs)} 在 ${n.key(committed)} 上已提交，在 ${n.key(rolledBack)} 上却被回滚`,
   ),
   when(
     ['txn-atomicity.carried-in-part'],
     ([, , key, , missing]) =>
       (n) =>
-        `下游集群有某个事务的 ${n.key(key)}，却没有它的 ${missing}`,
+        `下游集群有某个事务的 ${n.key(key)}，却没有它的 ${n.key(missing)}`,
   ),
   when(
     ['bank-sum.other-sum'],
@@ -191,9 +191,9 @@ export const harms: readonly Case<(names: Names) => string>[] = [
   ),
   when(
     ['target-contents.differs'],
-    ([, , target, wrong, all]) =>
+    ([, , target]) =>
       () =>
-        `${target} 的 ${all} 行中有 ${wrong} 行错误或缺失`,
+        `checkpoint 已越过一些变更，而它们的行在 ${target} 中错误或缺失`,
   ),
   when(
     ['ddl-once.piled-up'],

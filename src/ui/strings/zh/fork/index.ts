@@ -36,6 +36,7 @@ export const forkZh: ForkWords = {
   via: (process) => `经由 ${process}`,
   messages: { resolved: 'resolved ts', reply: '应答', other: '消息' },
   later: (moment) => `到 ${moment} 为止：`,
+  losesDisk: (store) => `${store} 的磁盘丢失`,
   thenCrash: (process, more) => (more === 0 ? `随后 ${process} 崩溃` : `随后 ${more + 1} 个进程崩溃`),
   keysDiffer: (keys) => `两个集群有 ${keys} 个 key 不一致。`,
   sumsDiffer: (upstream, downstream) => `下游各账户之和为 ${downstream}，而不是 ${upstream}。`,
@@ -48,6 +49,7 @@ export const forkZh: ForkWords = {
   moreCommands: (count, isMore) => `${isMore ? '；另有 ' : ''}${count} 条命令`,
   noRule: '没有哪一条规则能单独避免它',
   noRuleFound: '没有找到能避免它的规则',
+  together: (rules) => `这些规则已关闭，必须同时打开才能避免：${rules.join('、')}。`,
   tried: (rules, untried) =>
     rules.length === 0
       ? '所有规则都已开启。'

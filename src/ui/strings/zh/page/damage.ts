@@ -4,16 +4,32 @@ import type { ViolationStatement } from '../../../../model/words/violations/inde
 import { withoutPadding } from '../../format.ts';
 import { marked } from '../../marked.ts';
 
-const value = (text: string | null): string => (text === null ? '空' : `“${withoutPadding(text)}”`);
+const value = (text: string | null, other: string | null = null): string =>
+  text === null ? '空' : `“${withoutPadding(text, [other])}”`;
+
+/** The sentences that name a key. */
+const ofKeys = (key: (key: string) => string): readonly Case<string>[] => [
+  when(
+    ['linearizability.read'],
+    (says) => marked`[[|较新的写入丢失]]：读取 ${key(says[1])} 仍得到 ${value(says[3])}。`,
+  ),
+  when(['causality.earlier'], (says) => marked`${key(says[1])} 的[[|新写入被当作旧版本]]，永远读不到。`),
+  when(
+    ['snapshot-isolation.lost-update'],
+    (says) => marked`[[|发生更新丢失]]：两个事务并发写入了 ${key(says[1])}。`,
+  ),
+  when(
+    ['lock-exclusive.taken'],
+    (says) => marked`第一个事务还持有锁，[[|第二个事务就锁住了 ${key(says[2])}]]。`,
+  ),
+  when(['old-value.wrong'], (says) => marked`${key(says[2])} 的变更带有[[|错误的旧值]]。`),
+];
 
 const DAMAGE: readonly Case<string>[] = [
   when(
-    ['linearizability.read'],
-    (says) => marked`[[|较新的写入丢失]]：读取 ${says[1]} 仍得到 ${value(says[3])}。`,
-  ),
-  when(
     ['read-your-writes.older'],
-    (says) => marked`[[|读到的是旧数据]]：得到 ${value(says[3])}，而不是 ${value(says[4])}。`,
+    (says) =>
+      marked`[[|读到的是旧数据]]：得到 ${value(says[3], says[4])}，而不是 ${value(says[4], says[3])}。`,
   ),
   when(['linearizability.swapped'], () => marked`本该只有一个客户端成功，却有[[|两个都成功了]]。`),
   when(['linearizability.not-swapped'], (says) =>
@@ -40,7 +56,6 @@ const DAMAGE: readonly Case<string>[] = [
   when(['no-loop.came-back'], () => marked`[[|变更回流]]到源集群。`),
   when(['redo-coverage.outrun'], () => marked`下游集群[[|进度超过 redo log]]，已无法靠日志恢复一致。`),
   when(['downstream-equality.differs'], () => marked`下游集群最终的[[|数据不一致]]。`),
-  when(['causality.earlier'], (says) => marked`${says[1]} 的[[|新写入被当作旧版本]]，永远读不到。`),
   when(['tso-monotonic.granted-again'], (says) => marked`${says[1]} 会分配[[|过去的时间戳]]。`),
   when(['tso-window.bound-fell', 'tso-window.not-saved'], () => marked`PD 会丢失[[|时间戳的分配进度]]。`),
   when(['provider-order.went-back'], (says) => marked`store ${says[1]} 给写入分配了[[|旧时间戳]]。`),
@@ -81,13 +96,10 @@ const DAMAGE: readonly Case<string>[] = [
   ),
   when(['ddl-once.again'], (says) => marked`较新的数据写入之后，${says[2]} [[|又执行了一次]]。`),
   when(['ddl-once.piled-up'], (says) => marked`${says[2]} 等待加索引时超时，[[|反复入队]]。`),
-  when(['ddl-complete.lost'], (says) => marked`${says[3]} [[|永远不会同步到下游]]，而 checkpoint 照常推进。`),
+  when(['ddl-complete.lost'], (says) => marked`${says[3]} [[|没有同步到下游]]，而 checkpoint 已越过它。`),
   when(['tables-covered.checkpoint'], (says) => marked`[[|${says[3]} 不再同步]]，而 checkpoint 照常推进。`),
   when(['tables-covered.redo'], (says) => marked`redo log[[|缺少 ${says[3]} 的行]]，却声称已经包含。`),
-  when(
-    ['target-contents.differs'],
-    (says) => marked`${says[2]} 的 ${says[4]} 行中[[|有 ${says[3]} 行一直是错的]]。`,
-  ),
+  when(['target-contents.differs'], (says) => marked`${says[2]} 在 checkpoint 之下[[|有行错误或缺失]]。`),
   when(['target-contents.untrue'], (says) => marked`${says[4]} 收到了[[|上游从未有过的行]]。`),
   when(['sink-order.beyond-resolved'], () => marked`变更[[|在 resolved ts 覆盖之前]]就被写到了下游。`),
   when(['sink-order.older'], () => marked`下游集群收到的变更[[|顺序错误]]。`),
@@ -97,13 +109,7 @@ const DAMAGE: readonly Case<string>[] = [
     ['snapshot-isolation.wrong-version', 'snapshot-isolation.past-changed'],
     () => marked`读请求[[|漏掉了]]早于其时间戳的提交。`,
   ),
-  when(
-    ['snapshot-isolation.lost-update'],
-    (says) => marked`[[|发生更新丢失]]：两个事务并发写入了 ${says[1]}。`,
-  ),
-  when(['lock-exclusive.taken'], (says) => marked`第一个事务还持有锁，[[|第二个事务就锁住了 ${says[2]}]]。`),
   when(['deadlock-ends.lasts'], () => marked`事务[[|互相等待]]，没有人打破这个循环。`),
-  when(['old-value.wrong'], (says) => marked`${says[2]} 的变更带有[[|错误的旧值]]。`),
   when(['safe-ts-sound.lacks'], (says) => marked`store ${says[2]} 在[[|缺少已提交数据]]时仍会响应读请求。`),
   when(['gc-safe-point.read'], () => marked`读请求访问了[[|已被回收的版本]]。`),
   when(
@@ -151,6 +157,6 @@ const DAMAGE: readonly Case<string>[] = [
   ),
 ];
 
-export function damage(says: ViolationStatement, guarantee: string): string {
-  return answerFor(DAMAGE, says) ?? marked`这项保证不再成立：[[|${guarantee}]]。`;
+export function damage(says: ViolationStatement, guarantee: string, key: (key: string) => string): string {
+  return answerFor([...ofKeys(key), ...DAMAGE], says) ?? marked`这项保证不再成立：[[|${guarantee}]]。`;
 }

@@ -1,0 +1,32 @@
+/** The letters that are kept before the place where two texts differ. */
+const LEAD = 8;
+
+const uncut = (text: string): string => text.replace(/…$/, '');
+
+/** Whether two texts differ, as far as can be told: either may have been cut, and then ends in `…`. */
+export function differ(a: string, b: string): boolean {
+  const isCutFrom = (cut: string, whole: string) => cut.endsWith('…') && whole.startsWith(uncut(cut));
+  return a !== b && !isCutFrom(a, b) && !isCutFrom(b, a);
+}
+
+/** At most `max` letters of a text: its beginning, or, if one of `others` begins the same, the place where they differ. */
+export function excerpt(text: string, max: number, others: readonly (string | null)[] = []): string {
+  if (text.length <= max) return text;
+  const letters = Array.from(text);
+  if (letters.length <= max) return text;
+  const places = others.flatMap((other) => {
+    if (other === null || !differ(text, other)) return [];
+    const theirs = Array.from(other);
+    const place = letters.findIndex((letter, i) => letter !== theirs[i]);
+    return place < 0 ? letters.length : place;
+  });
+  const place = Math.max(0, ...places);
+  const from = place < max ? 0 : place - LEAD;
+  return `${from > 0 ? '…' : ''}${letters.slice(from, from + max).join('')}${from + max < letters.length ? '…' : ''}`;
+}
+
+/** Whether `part` can be an {@link excerpt} of `text` that leaves out its beginning. */
+export function isInnerExcerpt(part: string, text: string): boolean {
+  if (!part.startsWith('…') || part.length <= LEAD) return false;
+  return part.endsWith('…') ? text.includes(uncut(part.slice(1))) : text.endsWith(part.slice(1));
+}
