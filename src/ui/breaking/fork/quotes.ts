@@ -1,7 +1,7 @@
 import type { CardEvent, Fork } from '../../../model/fork.ts';
-import type { ViolationStatement } from '../../../model/words/violations/index.ts';
+import { put, type AnyStatement } from '../../../model/words/statement.ts';
 import { asBalance, keyInSentence, short } from '../../base/short.ts';
-import { say } from '../../strings/index.ts';
+import { say, spoken } from '../../strings/index.ts';
 import { BOUNDARY } from '../../strings/marked.ts';
 import type { Both } from '../run-both.ts';
 
@@ -81,14 +81,11 @@ export class Quotes {
     return asBalance(text, compared) ?? `“${verbatim(short(text, this.values))}”`;
   }
 
-  /** A violation with its keys quoted. A value may equal its key, which comes first. */
-  inStatement(says: ViolationStatement): ViolationStatement {
-    const parts: readonly unknown[] = says;
+  /** A violation in the words of the log, with its keys quoted. A value may equal its key, which comes first. */
+  tell([id, ...about]: AnyStatement): string {
     const isKey = (part: unknown, i: number): part is string =>
-      typeof part === 'string' && this.keys.includes(part) && parts.indexOf(part, 1) === i;
-    return parts.map((part, i) =>
-      isKey(part, i) ? this.bareKey(part) : part,
-    ) as unknown as ViolationStatement;
+      typeof part === 'string' && this.keys.includes(part) && about.indexOf(part) === i;
+    return put([id, ...about.map((part, i) => (isKey(part, i) ? this.bareKey(part) : part))], spoken());
   }
 }
 

@@ -51,8 +51,7 @@ export function tellFork(fork: Fork, both: Both) {
     return { ...card, lane, text, lapse: card.isStep ? sentence(subject + words().lapses[rule]) : '' };
   };
   const cards = fork.cards.map(tellCard);
-  const tellHarm = ({ says }: Harm) =>
-    sentence(answerFor(words().harms, says)?.(names) ?? tell(quotes.inStatement(says)));
+  const tellHarm = ({ says }: Harm) => sentence(answerFor(words().harms, says)?.(names) ?? quotes.tell(says));
   const later = laterIn(both, fork.origin, tellHarm);
   return {
     cards,
