@@ -15,8 +15,21 @@ export interface LogWindow {
   readonly isPartial: boolean;
 }
 
-/** A text with processes named as on the stage: `store 3`, `capture A`. A capture's incarnation is named from its second on: `capture A #2`. */
+/** Text in quotation marks. The capture makes `split` return it at the odd indexes. */
+const QUOTED = /("(?:[^"\\]|\\.)*"|“[^”]*”)/;
+
+/**
+ * Names the processes in a text as the stage does: `store 3`, `capture A`, and `capture A #2` after a restart. Quoted text is left alone,
+ * since it may be a key or value that a visitor typed.
+ */
 export function withStageNames(words: string): string {
+  return words
+    .split(QUOTED)
+    .map((part, i) => (i % 2 === 0 ? renamed(part) : part))
+    .join('');
+}
+
+function renamed(words: string): string {
   return words
     .replaceAll(/(?<![\w=-])(?:r-)?store-(\d+)\b/g, 'store $1')
     .replaceAll(

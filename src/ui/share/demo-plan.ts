@@ -59,7 +59,8 @@ async function freezesIn(engine: Pick<EngineCalls, 'trace'>, before: SimTime): P
 /** A caption of the driver names what it points at inside its text. */
 function captionOf({ caption, points }: Beat): string {
   if (points === undefined) return caption;
-  return caption.replaceAll(/\*\*(.+?)\*\*/g, (_, phrase: string) => `[[${points}|${phrase}]]`);
+  // This is a caption's source, whose brackets the tag `marked` must not translate.
+  return caption.replaceAll(/\*\*(.+?)\*\*/g, (_, phrase: string) => String.raw`[[${points}|${phrase}]]`);
 }
 
 /** A demo ends at the playhead, unless that is before the effect of its last click. */

@@ -1,3 +1,4 @@
+import { withStageNames } from '../../model/log.ts';
 import type { TraceEvent, TraceKind } from '../../model/trace.ts';
 import { withShortTs } from '../../model/ts.ts';
 import type { Statement } from '../../model/words/index.ts';
@@ -61,7 +62,14 @@ export function tell(told: string | Statement | readonly Statement[]): string {
 
 /** What happened, as a line of the log in the language of the page. */
 export function tellEvent(event: TraceEvent): string {
-  return withShortTs(lineOf(event, lines, vocabulary));
+  return withShortTs(lineOf(withKeyQuoted(event), lines, vocabulary));
+}
+
+/** Quotes a key that looks like a server's name, such as `store-2`, so that the page does not respell it. */
+function withKeyQuoted(event: TraceEvent): TraceEvent {
+  const isLikeServer =
+    'key' in event && typeof event.key === 'string' && withStageNames(event.key) !== event.key;
+  return isLikeServer ? Object.assign({}, event, { key: `“${event.key}”` }) : event;
 }
 
 /** The words of what the engine says, in the language of the page. */
