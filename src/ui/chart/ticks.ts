@@ -9,7 +9,7 @@ const CLOCK_STEPS_S = [15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_8
 /** The smallest of `steps` times a power of ten that is at least `value`. */
 export function roundUp(value: number, steps: readonly number[] = [1, 2, 5]): number {
   const power = 10 ** Math.floor(Math.log10(value));
-  return ([...steps, 10].find((step) => step * power >= value) ?? 10) * power;
+  return (steps.find((step) => step * power >= value) ?? 10) * power;
 }
 
 /** Round moments in a window, its ends included. They cut it into at most `count` steps. */

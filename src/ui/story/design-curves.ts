@@ -1,3 +1,4 @@
+import { must } from '../../base/assert.ts';
 import type { LineId, SeriesWindow } from '../../model/series.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
@@ -13,6 +14,7 @@ import { figureNotes } from '../chart/stage-notes.ts';
 import { roundUp } from '../chart/ticks.ts';
 import { titleRiseOf } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
+import { highestOf } from './added-curves.ts';
 
 /** What the plots of all designs share: a curve for each side, with its figure beside the playhead. */
 
@@ -40,7 +42,7 @@ export function columnOf(
 ): Sample[] {
   if (series === null) return [];
   return Array.from(series.values[id] ?? []).flatMap((value, i) => {
-    const at = series.t[i] ?? 0;
+    const at = must(series.t[i], 'the start of a bucket');
     return at < from - series.bucketUs || at > now || Number.isNaN(value)
       ? []
       : { at, value: value * factor };
@@ -55,11 +57,7 @@ export function valuesOf(
   { least, label }: { readonly least: number; readonly label: (value: number) => string },
   ease: Ease,
 ): ValueAxis {
-  const highest = curves.reduce(
-    (top, { samples }) => samples.reduce((most, { value }) => Math.max(most, value), top),
-    least,
-  );
-  const goal = roundUp(highest * 1.15, [1, 1.5, 2, 3, 4, 6, 8]);
+  const goal = roundUp(Math.max(least, highestOf(curves)) * 1.15, [1, 1.5, 2, 3, 4, 6, 8]);
   const top = ease('design', goal);
   const ticks = (count: number) =>
     linearScale(goal)
@@ -85,9 +83,10 @@ export function curveLayers(curves: readonly DesignCurve[]): PlotLayer[] {
 }
 
 function piecesOf(samples: readonly Sample[], gapUs: number): Sample[][] {
-  const starts = samples.flatMap(({ at }, i) =>
-    i === 0 || at - (samples[i - 1]?.at ?? at) > gapUs ? i : [],
-  );
+  const starts = samples.flatMap(({ at }, i) => {
+    const before = samples[i - 1];
+    return before === undefined || at - before.at > gapUs ? i : [];
+  });
   return starts.map((start, i) => samples.slice(start, starts[i + 1]));
 }
 
@@ -101,11 +100,12 @@ export function curveFigures(
   const { box } = values;
   const room = context.layout.isCompact ? 15 : Math.max(32, 42 * context.unit);
   const placed = curves
-    .flatMap(({ samples, figure, colour }) =>
-      figure === null || samples.length === 0
+    .flatMap(({ samples, figure, colour }) => {
+      const last = samples.at(-1);
+      return figure === null || last === undefined
         ? []
-        : { ...figure, colour, y: yOf(values, samples.at(-1)?.value ?? 0) - 4 },
-    )
+        : { ...figure, colour, y: yOf(values, last.value) - 4 };
+    })
     .sort((a, b) => a.y - b.y)
     .slice(0, Math.max(1, Math.floor(box.h / room)));
   const highest = box.y + (values.padding?.top ?? 0) + room / 3;

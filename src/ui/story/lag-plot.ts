@@ -1,3 +1,4 @@
+import { must } from '../../base/assert.ts';
 import { lagAt } from '../../model/journal.ts';
 import type { LagCurve } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
@@ -125,7 +126,7 @@ function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly
   const from = state.episode?.from ?? 0;
   const sample = samples.reduce((a, b) => (a.at <= from || b.value > a.value ? b : a));
   const y = yOf(values, sample.value);
-  if (y < yOf(values, samples.at(-1)?.value ?? 0) + 10) return [];
+  if (y < yOf(values, must(samples.at(-1), 'the end of the curve').value) + 10) return [];
   const offset = { x: -8, y: Math.min(8, box.y + box.h - 8 - y) };
   const lettering = { colour: colours.accent, weight: 600, align: 'right', halo: colours.panel } as const;
   return [
