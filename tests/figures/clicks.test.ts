@@ -15,7 +15,6 @@ import { toldOf } from '../../src/ui/narration/testing.ts';
 import { layoutSorter } from '../../src/ui/pictures/layout-sorter.ts';
 import { keyAxisOf } from '../../src/ui/stage/key-axis.ts';
 import { caveatTitle } from '../../src/ui/state/outcome-words.ts';
-import { labelOfOldest } from '../../src/ui/story/view-age-plots.ts';
 import { say, speak } from '../../src/ui/strings/index.ts';
 import { relayAt } from '../../src/ui/subjects/relay.ts';
 import { tellerOf } from '../narration/teller.ts';
@@ -270,11 +269,6 @@ test('without agents, every follower has one ribbon after the leader has moved',
       .copies.map(({ to }) => to)
       .sort((a, b) => a - b),
   ).toEqual([1, 2, 4, 5, 6]);
-});
-
-test('the age of the oldest slowed view is not given as that of each', () => {
-  expect(labelOfOldest([{ name: 'levels' }, { name: 'total' }])).toBe('oldest of 2');
-  expect(labelOfOldest([{ name: 'total' }])).toBe('total');
 });
 
 test('a client that the script has killed does not hide what a click did', () => {

@@ -3,7 +3,10 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { Pen } from '../base/pen.ts';
 import { linearScale } from '../chart/scales.ts';
-import { fitLabels } from './chart-notes.ts';
+import { text } from '../chart/shapes.ts';
+import { AXIS, contextWith, LOWER, placesOf, S, UPPER } from '../chart/testing.ts';
+import { say } from '../strings/index.ts';
+import { boxOf, fitLabels, labelBoxes, rangeButtonBoxes, spaceNotes, titleOf } from './chart-notes.ts';
 
 function sideAt(at: number, ...notes: Rect[]) {
   const box = rect(0, 0, 400, 100);
@@ -22,4 +25,60 @@ function sideAt(at: number, ...notes: Rect[]) {
 test('a label changes sides or is left out, and is neither clipped nor on a title', () => {
   expect([200, 10, -20].map((at) => sideAt(at))).toEqual(['right', 'left', null]);
   expect([300, 200, 150].map((at) => sideAt(at, rect(100, 45, 95, 10)))).toEqual(['right', 'left', null]);
+});
+
+const PEN = contextWith();
+/** Two such letters are 22 px wide and 18 px high. */
+const LETTERING = { colour: '', size: 20 };
+const PLOT = { box: UPPER, scale: linearScale(2), layers: [] };
+
+test('a text’s box lies around its middle line, on the side that its alignment gives', () => {
+  const boxes = (['left', 'center', 'right'] as const).map((align) =>
+    boxOf(PEN, { is: 'text', words: 'ab', x: 100, y: 50, align, ...LETTERING }),
+  );
+  expect(boxes).toEqual([100, 89, 78].map((x) => rect(x, 41, 22, 18)));
+});
+
+test('a second label at the same point takes the other side, and a third is left out', () => {
+  const sample = { at: 3 * S, value: 1 };
+  const label = { is: 'label', words: 'ab', sample, offset: { x: 5, y: 10 }, ...LETTERING } as const;
+  const fitted = fitLabels(PEN, { ...PLOT, layers: [label, label, label] }, AXIS, []);
+  expect(labelBoxes(PEN, fitted, AXIS)).toEqual([rect(305, 151, 22, 18), rect(273, 151, 22, 18)]);
+});
+
+test('the title stands above the first plot, and on a phone inside it', () => {
+  expect(titleOf(PEN.layout)).toMatchObject({ words: say.story.chart.latency, left: 100, top: 24 });
+  const { layout } = contextWith({ layout: { chart: 'rpo', panels: [LOWER], isStacked: true } });
+  expect(titleOf(layout)).toMatchObject({ words: say.designs.charts.rpo.title, left: 106, top: 300 });
+});
+
+test('a note moves right of the title or note that it would cover, unless it is aligned right', () => {
+  const notes = [
+    text('on', 110, 36, LETTERING),
+    text('ab', 200, 100, LETTERING),
+    text('cd', 210, 100, LETTERING),
+    text('ef', 215, 100, { ...LETTERING, align: 'right' }),
+  ];
+  const { plots, boxes } = spaceNotes(PEN, PEN.layout, [{ ...PLOT, notes }]);
+  const titleW = say.story.chart.latency.length * 0.55 * 15 + 16;
+  expect(boxes[0]).toEqual({ x: 100, y: 29.25, w: expect.closeTo(titleW), h: 13.5 });
+  expect(placesOf(plots[0]?.notes)).toEqual({
+    on: [expect.closeTo(106 + titleW, 0), 36],
+    ab: [200, 100],
+    cd: [228, 100],
+    ef: [215, 100],
+  });
+  expect(boxes.slice(2).map(({ x }) => x)).toEqual([200, 228, 193]);
+});
+
+test('the buttons of a range cover the first plot’s corner, unless they have a row of their own', () => {
+  const [range, zoom] = [
+    { from: S, to: 2 * S },
+    { from: 0, to: 3 * S },
+  ];
+  const covered = (state: object, layout = {}) => rangeButtonBoxes(contextWith({ state, layout }));
+  for (const state of [{ range }, { zoom }, { range, zoom: range }])
+    expect(covered(state)).toEqual([rect(400, 50, 100, 30)]);
+  expect(covered({ range, zoom })).toEqual([rect(330, 50, 170, 30)]);
+  expect([covered({}), covered({ range }, { rangeButtons: LOWER })]).toEqual([[], []]);
 });

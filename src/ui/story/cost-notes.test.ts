@@ -2,18 +2,18 @@ import { expect, test } from 'vitest';
 import type { Cost } from '../../model/cost.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { SeriesWindow } from '../../model/series.ts';
-import { US_PER_S } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
 import { rect } from '../base/geometry.ts';
-import type { Pen } from '../base/pen.ts';
-import { boxOf } from './chart-notes.ts';
+import type { Rect } from '../base/geometry.ts';
+import { depthScale } from '../chart/scales.ts';
+import { AXIS, contextWith, journalWith, LOWER, placesOf, S, UPPER, waitingFor } from '../chart/testing.ts';
+import type { Sketch } from '../chart/testing.ts';
+import type { PaintContext } from '../stage/scene.ts';
+import { say } from '../strings/index.ts';
 import { costsOn, labelsOf } from './cost-labels.ts';
-import { placeOf, roomOf } from './cost-notes.ts';
+import { costNotes } from './cost-notes.ts';
 
-const S = US_PER_S;
 const FRAME = { azs: [] } as Partial<Frame> as Frame;
-const PLOT = rect(0, 0, 400, 100);
-const AXIS = { box: PLOT, window: { from: 0, to: 40 * S } };
 const down = (process: string) => ['cause.down', process] as const;
 
 function spike(from: number, to: number, says: CauseStatement, isFailure = true): Cost {
@@ -53,27 +53,91 @@ test('data at risk is labelled only where a failure lifts it above its teeth', (
   expect(isLabelled(spike(1, 3, ['cause.no-owner'], false), 4_000, syncpoints)).toBe(false);
 });
 
-test('a label has the room between the peaks of other causes', () => {
-  const own = spike(20, 22, down('pd-1'));
-  const room = (...others: Cost[]) => roomOf(own, [own, ...others], PLOT, AXIS);
-  expect(room()).toEqual(PLOT);
-  expect(room(spike(5, 10, down('pd-2')), spike(28, 30, down('pd-3')))).toEqual(rect(100, 0, 200, 100));
-  expect(room(spike(5, 10, down('pd-1')), spike(19, 21, down('pd-2')))).toEqual(PLOT);
+/** In `LOWER`, a peak of 3 s stands at y = 450. The label 'pd-1 is down' is 88.5 px wide, with 3 px at each side. */
+function notesOn(costs: Cost[], parts: Sketch<PaintContext> = {}, taken: Rect[] = [], box = LOWER) {
+  const context = contextWith({ state: { journal: journalWith({ costs }) }, ...parts });
+  const notes = costNotes(context, AXIS, [{ box, scale: depthScale(4 * S, 4 * S), layers: [] }], taken);
+  const dots = notes.shapes.flatMap((shape) => (shape.is === 'circles' ? shape.points : []));
+  return { ...notes, dots, places: placesOf(notes.shapes) };
+}
+const PD_1 = spike(2, 3, down('pd-1'));
+
+test('a spike has its cause in the top row from its start, and a dot; both lead to its waterfall', () => {
+  const { places, dots, spots } = notesOn([PD_1]);
+  expect(places).toEqual({ 'pd-1 is down': [205, 309] });
+  expect(dots).toEqual([{ x: 300, y: 450 }]);
+  const lag = { id: 'cf-1', at: 3 * S };
+  expect(spots).toEqual([
+    { box: { x: 202, y: 302, w: expect.closeTo(88.5), h: 14 }, lag },
+    { box: rect(288, 438, 24, 24), lag },
+  ]);
 });
 
-test('a label stays in its room, or is left out', () => {
-  const room = rect(100, 0, 200, 100);
-  expect([50, 150, 250].map((w) => placeOf(room, w, [200, 220 - w], [])?.x)).toEqual([200, 148, undefined]);
+test('a spike out of view has no label, and a peak has no dot while it rises or is out of view', () => {
+  expect(notesOn([spike(0, 0.5, down('pd-1')), spike(6, 7, down('pd-2'))]).shapes).toEqual([]);
+  expect(notesOn([spike(2, 4, down('pd-1'))]).dots).toEqual([]);
+  for (const at of [0.5 * S, 6 * S])
+    expect(notesOn([{ ...PD_1, peak: { at, us: S, usualUs: 0 } }]).spots).toHaveLength(1);
 });
 
-test('a label keeps clear of the top of a large figure', () => {
-  const figure = boxOf({ unit: 1 } as Pen, {
-    is: 'text',
-    words: '8.6 s',
-    x: 300,
-    y: 22,
-    colour: '',
-    size: 21,
-  });
-  expect(placeOf(PLOT, 390, [0, 0], [figure])?.y).toBe(32);
+test('a label whose place is taken ends with its spike, or else takes the next row', () => {
+  const placeBeside = (taken: Rect) =>
+    notesOn([spike(2, 2.5, down('pd-1'))], {}, [taken]).places['pd-1 is down'];
+  expect(placeBeside(rect(260, 300, 99, 15))).toEqual([164.5, 309]);
+  expect(placeBeside(rect(100, 300, 400, 15))).toEqual([205, 324]);
+  expect(placeBeside(rect(100, 300, 400, 197))).toBeUndefined();
+});
+
+test('a label stays between the peaks of other causes, or is left out', () => {
+  const placeBefore = (to: number, cause = 'pd-2') =>
+    notesOn([spike(2, 2.2, down('pd-1')), spike(1.2, 1.8, down(cause)), spike(2.3, to, down(cause))]).boxes[0]
+      ?.x;
+  expect(placeBefore(2.8)).toBeCloseTo(280 - 2 - 88.5);
+  expect(placeBefore(2.8, 'pd-1')).toBe(202);
+  expect(
+    notesOn([spike(2, 2.2, down('pd-1')), spike(1.2, 1.8, down('pd-2')), spike(2.3, 2.7, down('pd-2'))])
+      .places,
+  ).not.toHaveProperty(['pd-1 is down']);
+});
+
+test('failures that count only together are all named, or none is', () => {
+  const both = spike(2, 3, ['cause.several', [down('pd-1'), down('pd-2')]]);
+  expect(notesOn([both]).places).toEqual({ 'pd-1 is down': [205, 309], 'pd-2 is down': [205, 324] });
+  expect(notesOn([both], {}, [rect(100, 317, 400, 200)]).places).toEqual({});
+});
+
+test('beside the tide, a label says if it is about another changefeed than the chosen one', () => {
+  const wordsOn = (chart: 'latency' | 'lag') =>
+    Object.keys(notesOn([PD_1], { changefeed: 'cf-2', layout: { chart } }).places);
+  expect(wordsOn('latency')).toEqual([say.story.chart.of('cf-1', 'pd-1 is down')]);
+  expect(wordsOn('lag')).toEqual(['pd-1 is down']);
+});
+
+test('each plot has the costs of its own quantity', () => {
+  const costs = (['changefeed', 'writes', 'reader', 'view'] as const).map((of) => ({
+    ...spike(2, 3, down(of)),
+    of,
+  }));
+  const frame = { outcome: waitingFor(2_000), streams: [{ id: 'x' }] };
+  const wordsOn = (box: Rect, layout: Sketch<PaintContext['layout']> = {}) =>
+    Object.keys(notesOn(costs, { frame, layout }, [], box).places).join();
+  expect([wordsOn(LOWER), wordsOn(UPPER)]).toEqual(['changefeed is down', 'writes is down']);
+  expect([UPPER, LOWER].map((box) => wordsOn(box, { showsReads: true }))).toEqual(['reader is down', '']);
+  expect(wordsOn(UPPER, { chart: 'view-age' })).toBe('view is down');
+});
+
+test('an outage is told from the start of its shade, by its failures if it has any, and never by a retry', () => {
+  const outage = (...given: Parameters<typeof spike>): Cost => ({ ...spike(...given), of: 'writes' });
+  const told = (...costs: Cost[]) =>
+    costsOn(
+      'latency',
+      0,
+      { scenario: null, series: null, journal: { costs } },
+      { ...FRAME, outcome: waitingFor(2_000) },
+      4 * S,
+    ).map(({ from, to }) => [from / S, to / S]);
+  const wait = outage(3, 4, ['cause.no-owner'], false);
+  expect(told(outage(1, 3, down('pd-1')), wait)).toEqual([[2, 3]]);
+  expect(told(outage(0, 1, down('pd-1')), wait)).toEqual([[3, 4]]);
+  expect(told(outage(2, 3, ['cause.retrying', 'client-1'], false))).toEqual([]);
 });

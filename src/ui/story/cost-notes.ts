@@ -97,7 +97,7 @@ function wordsOf({ cost: { of, id }, words }: Label, { layout, changefeed }: Pai
 }
 
 /** The part of a plot between the peaks of the costs before and after one. A label above such a peak would read as its cause. */
-export function roomOf(cost: Cost, all: readonly Cost[], plot: Rect, axis: TimeAxis): Rect {
+function roomOf(cost: Cost, all: readonly Cost[], plot: Rect, axis: TimeAxis): Rect {
   const peaksOf = (some: readonly Cost[]) => some.map(({ peak, to }) => xOf(axis, peak?.at ?? to));
   const others = all.filter(
     (each) => !cost.causes.every((cause) => each.causes.some((other) => haveSameRoot(cause, other))),
@@ -108,7 +108,7 @@ export function roomOf(cost: Cost, all: readonly Cost[], plot: Rect, axis: TimeA
 }
 
 /** The highest free row. In it, a label begins with its cause, or else ends with its cost. */
-export function placeOf(
+function placeOf(
   room: Rect,
   w: number,
   [begins, ends]: readonly [number, number],

@@ -41,13 +41,7 @@ export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: Ease):
   const differInScope = new Set(clusters.map(({ stream }) => stream.params.scope)).size === clusters.length;
   return boxes.map((box, i) => {
     const [cluster, own = []] = [clusters[i], curves[i]];
-    const values = valuesOf(
-      context,
-      box,
-      curves.flat(),
-      AGES,
-      i === 0 ? ease : (name, goal) => ease(`${name} ${i}`, goal),
-    );
+    const values = valuesOf(context, box, curves.flat(), AGES, (name, goal) => ease(`${name} ${i}`, goal));
     const plot = { ...values, hasPanel: true, layers: [...markLayers(context, axis), ...curveLayers(own)] };
     if (cluster === undefined) return plot;
     const { id, params } = cluster.stream;
@@ -118,6 +112,6 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
 }
 
 /** Views that commit apart differ in age, so a curve's figure is not that of them all. */
-export function labelOfOldest(views: readonly Pick<ViewRow, 'name'>[]): string {
+function labelOfOldest(views: readonly Pick<ViewRow, 'name'>[]): string {
   return views.length > 1 ? say.designs.charts['view-age'].oldest(views.length) : (views[0]?.name ?? '');
 }

@@ -1,0 +1,127 @@
+import { must } from '../../base/assert.ts';
+import type { JournalWindow, WriteRow } from '../../model/journal.ts';
+import type { SeriesWindow } from '../../model/series.ts';
+import { outcomeWith } from '../../model/testing.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import type { Brush } from '../base/canvas.ts';
+import { rect } from '../base/geometry.ts';
+import { testFrame } from '../base/testing.ts';
+import type { PaintContext } from '../stage/scene.ts';
+import { INITIAL } from '../state/store.ts';
+import type { Palette } from '../theme/palette.ts';
+import type { Plot, PlotLayer, Sample, TimeAxis } from './chart.ts';
+import type { Ease } from './easing.ts';
+import type { Shape, Text } from './shapes.ts';
+
+export const MS = 1_000;
+export const S = 1_000_000;
+
+/** A second is 100 px wide, so the moment 2.5 s stands at x = 250. */
+export const AXIS: TimeAxis = { box: rect(100, 260, 400, 20), window: { from: S, to: 5 * S } };
+export const UPPER = rect(100, 50, 400, 200);
+export const LOWER = rect(100, 300, 400, 200);
+
+/** Each colour is its own name. */
+export const COLOURS = new Proxy({} as Palette, { get: (_, name) => name });
+export const NO_EASING: Ease = (_, target) => target;
+
+/** A value of which a test gives only the parts that matter to it. */
+export type Sketch<T> = T extends string | number | Float64Array | ReadonlySet<unknown>
+  ? T
+  : T extends object
+    ? { readonly [K in keyof T]?: Sketch<T[K]> }
+    : T;
+
+export function sketch<T>(parts: NoInfer<Sketch<T>>): T {
+  return parts as T;
+}
+
+/** A paused desktop page at 4 s, with the latency in `UPPER` and the lag in `LOWER`. Letters are 0.55 em wide. */
+export function contextWith({ state, layout, frame, narrative, ...rest }: Sketch<PaintContext> = {}) {
+  return sketch<PaintContext>({
+    ...{ colours: COLOURS, unit: 1, now: 4 * S, changefeed: 'cf-1', isMarked: true, parts: [] },
+    state: { ...(INITIAL as object), ...state },
+    frame: { ...testFrame(), ...frame },
+    narrative: { compares: true, followed: null, ...narrative },
+    layout: {
+      ...{ unit: 1, isCompact: false, isStacked: false, showsReads: false, hasChart: true },
+      ...{ chart: 'latency', panels: [], latency: UPPER, timeline: AXIS.box, lag: LOWER },
+      ...layout,
+    },
+    ...rest,
+  });
+}
+
+/** The journal at 4 s, with a median of 3 ms. */
+export function journalWith(parts: Sketch<JournalWindow> = {}): JournalWindow {
+  return sketch({
+    ...{ to: 4 * S, waitsUs: 50 * MS, keptFrom: 0, figures: { writeP50Ms: 3, failedWrites: 0 } },
+    ...{ writes: [], slowest: [], lags: [], costs: [] },
+    ...parts,
+  });
+}
+
+/** A write that still waits has no `tookMs`. */
+export function writeAt(atMs: number, tookMs: number | null, key = 'a'): WriteRow {
+  const end =
+    tookMs === null
+      ? { until: null, outcome: null }
+      : { until: (atMs + tookMs) * MS, outcome: 'acked' as const };
+  return { request: atMs, op: 'put', key, ts: TS_ZERO, retries: 0, at: atMs * MS, ...end };
+}
+
+/** The outcome at 4 s, when a write has been kept waiting for `ms`. */
+export function waitingFor(ms: number) {
+  const gaps = [{ fromMs: 4_000 - ms, untilMs: null, cause: 'silence', regions: [] }] as const;
+  return outcomeWith({ atMs: 4_000 }, sketch({ oldestWaitingMs: ms, gaps }));
+}
+
+/** Buckets of a second, from 0 on. */
+export function seriesOf(columns: Record<string, readonly number[]>): SeriesWindow {
+  const entries = Object.entries(columns).map(([id, values]) => [id, Float64Array.from(values)] as const);
+  const length = Math.max(...entries.map(([, values]) => values.length));
+  const t = Float64Array.from({ length }, (_, i) => i * S);
+  return sketch({ bucketUs: S, t, values: Object.fromEntries(entries) });
+}
+
+/** From pairs of a moment and a duration, both in milliseconds. */
+export function pointsOf(...pairs: readonly (readonly [number, number])[]) {
+  return pairs.map(([at, ms]) => ({ at: at * MS, us: ms * MS }));
+}
+
+/** `2000:3 2500:4`: each sample's moment and value, in milliseconds. */
+export function inMs(samples: readonly Sample[] = []): string {
+  return samples.map(({ at, value }) => `${tenth(at / MS)}:${tenth(value / MS)}`).join(' ');
+}
+
+export function layersOf<Kind extends PlotLayer['is']>({ layers }: Pick<Plot, 'layers'>, kind: Kind) {
+  return layers.filter((layer): layer is PlotLayer & { is: Kind } => layer.is === kind);
+}
+
+/** Where each text stands, by its words. */
+export function placesOf(shapes: readonly Shape[] = []): Record<string, [number, number]> {
+  return Object.fromEntries(textsOf(shapes).map(({ words, x, y }) => [words, [tenth(x), tenth(y)]]));
+}
+
+export function textsOf(shapes: readonly Shape[] = []): Text[] {
+  return shapes.filter((shape) => shape.is === 'text');
+}
+
+/** The first line of what pointing at a layer's first sample shows. */
+export function readingOf({ samples, describe }: PlotLayer & { is: 'line' | 'curve' }): string | undefined {
+  return describe?.(must(samples[0], 'a sample')).split('\n')[0];
+}
+
+/** A canvas that notes each call, with the opacity at that time. */
+export function recordingBrush() {
+  const calls: { name: string; args: unknown[]; alpha: number }[] = [];
+  const ctx = new Proxy({ globalAlpha: 1 } as Brush, {
+    get: (brush, name: keyof Brush) =>
+      brush[name] ?? ((...args: unknown[]) => calls.push({ name, args, alpha: brush.globalAlpha })),
+  });
+  return { ctx, calls };
+}
+
+function tenth(value: number): number {
+  return Math.round(value * 10) / 10;
+}

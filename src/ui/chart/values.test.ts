@@ -1,0 +1,104 @@
+import { describe, expect, test } from 'vitest';
+import { TS_ZERO } from '../../model/ts.ts';
+import { Easing } from './easing.ts';
+import { cutAt, lagsUntil } from './lag.ts';
+import { latencyScale } from './latency-scale.ts';
+import { samplesOf } from './samples.ts';
+import { depthFor, logScale } from './scales.ts';
+import { curvesOnOffer } from './series-style.ts';
+import { measuredIn } from './series.ts';
+import { COLOURS, inMs, MS, NO_EASING, pointsOf, S, seriesOf } from './testing.ts';
+import { decadeTicks, innerTicks, linearTicks, roundUp, timeTicks } from './ticks.ts';
+
+test('an eased value halves its distance to the target in each half-life, and has a name of its own', () => {
+  const easing = new Easing();
+  easing.after(null)('a', 20);
+  const ease = easing.after(200);
+  expect([ease('a', 100, 100), ease('b', 100, 100)]).toEqual([80, 100]);
+});
+
+describe('round values', () => {
+  test('are the next step times a power of ten', () => {
+    expect([1, 130, 200, 4_100, 70].map((value) => roundUp(value))).toEqual([1, 200, 200, 5_000, 100]);
+  });
+
+  test('are ticks from 0 to the top, and inner ticks keep clear of the top', () => {
+    expect([linearTicks(10, 2), linearTicks(13, 3)]).toEqual([
+      [0, 5, 10],
+      [0, 5, 10],
+    ]);
+    expect([innerTicks(10.5, 3), innerTicks(13, 3)]).toEqual([
+      [0, 5],
+      [0, 5, 10],
+    ]);
+    expect(decadeTicks(10, 5_000, 9)).toEqual([10, 100, 1_000]);
+  });
+
+  test('of time are whole days beyond half a day', () => {
+    const day = 86_400 * S;
+    expect(timeTicks({ from: 0, to: 5 * day }, 3)).toEqual([0, 2 * day, 4 * day]);
+  });
+
+  test('give the tide a depth 22 % beyond the worst lag, and at least half a second', () => {
+    expect([0, 0.8 * S, 0.9 * S].map(depthFor)).toEqual([0.5 * S, S, 2 * S]);
+  });
+});
+
+test('a logarithmic scale runs from its low end to its high end', () => {
+  expect(logScale(10, 1_000).heightOf(100)).toBeCloseTo(0.5);
+});
+
+describe('the scale of latency', () => {
+  test('is linear up to five times the median, with more room above a spike if the title is inside', () => {
+    const topOf = (slowestMs: number, hasTitleInside = false) =>
+      Math.round(1 / latencyScale(3 * MS, slowestMs * MS, NO_EASING, hasTitleInside).heightOf(MS));
+    expect([topOf(0), topOf(6), topOf(6, true), topOf(15)]).toEqual([6, 8, 10, 20]);
+    expect(latencyScale(3 * MS, 0, NO_EASING).heightOf(S)).toBe(1.05);
+  });
+
+  test('is then logarithmic, from the decade below the median to a round value above twice the slowest write', () => {
+    const heightsOf = (medianMs: number, slowestMs: number, ...ms: number[]) => {
+      const scale = latencyScale(medianMs * MS, slowestMs * MS, NO_EASING);
+      return ms.map((each) => scale.heightOf(each * MS).toFixed(2));
+    };
+    expect(heightsOf(3, 4_000, 1, 100, 10_000)).toEqual(['0.00', '0.50', '1.00']);
+    expect(heightsOf(3, 20, 1, 300)).toEqual(['0.00', '1.00']);
+    expect(heightsOf(12, 70, 1, 1_000)).toEqual(['0.00', '1.00']);
+  });
+});
+
+describe('a curve of lag', () => {
+  test('rises with time from the newest checkpoint to the playhead, and has no later peak', () => {
+    const checkpoint = { at: 2 * S, ageUs: S, ts: TS_ZERO, periodUs: S };
+    const samples = lagsUntil({ changefeed: 'cf-1', points: pointsOf([5_000, 9_000]), checkpoint }, 4 * S);
+    expect(inMs(samples.filter((_, i) => i % 8 === 0))).toBe('2000:1000 2500:1500 4000:3000');
+  });
+
+  test('is cut on the line between two samples', () => {
+    const samples = samplesOf(pointsOf([0, 9], [1_000, 2], [3_000, 6], [4_000, 1]));
+    expect(inMs(cutAt(1.5 * S, samples))).toBe('1500:3 3000:6 4000:1');
+    expect([cutAt(-1, samples), cutAt(5 * S, samples)]).toEqual([samples, []]);
+  });
+});
+
+describe('a series', () => {
+  test('has a sample in the middle of each bucket in which something was measured', () => {
+    const series = seriesOf({ 'write-p50': [2 * MS, Number.NaN, 0, MS] });
+    expect(inMs(measuredIn(series, 'write-p50'))).toBe('500:2 3500:1');
+  });
+
+  test('of the oldest waiting write begins a new line where the age falls', () => {
+    const series = seriesOf({ 'oldest-waiting': [2 * MS, 3 * MS, MS] });
+    expect(inMs(measuredIn(series, 'oldest-waiting'))).toBe('500:2 1500:3 2500:NaN 2500:1');
+  });
+
+  test('offers the age of each view, with one colour for a view and one dash for a cluster', () => {
+    const series = seriesOf({ 'age:y/a': [], 'age:x/a': [], 'age:x/b': [] });
+    const ages = curvesOnOffer(series, COLOURS).slice(curvesOnOffer(null, COLOURS).length);
+    expect(ages.map(({ name, stroke }) => [name, stroke.colour, stroke.dashes])).toEqual([
+      ['x/a', 's1', []],
+      ['x/b', 's3', []],
+      ['y/a', 's1', [4, 3]],
+    ]);
+  });
+});

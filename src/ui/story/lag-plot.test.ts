@@ -1,0 +1,130 @@
+import { describe, expect, test } from 'vitest';
+import type { LagCurve } from '../../model/journal.ts';
+import { TS_ZERO } from '../../model/ts.ts';
+import { depthScale } from '../chart/scales.ts';
+import { AXIS, contextWith, inMs, journalWith, layersOf, LOWER, MS, placesOf } from '../chart/testing.ts';
+import { pointsOf, readingOf, S } from '../chart/testing.ts';
+import type { Sketch } from '../chart/testing.ts';
+import type { PaintContext } from '../stage/scene.ts';
+import { say } from '../strings/index.ts';
+import { lagPlot, worstLagIn } from './lag-plot.ts';
+
+const words = say.story.chart;
+const curve = (...points: [number, number][]): LagCurve => ({
+  changefeed: 'cf-1',
+  points: pointsOf(...points),
+  checkpoint: null,
+});
+const checkpoint = (atMs: number, ageMs: number) => ({
+  at: atMs * MS,
+  ageUs: ageMs * MS,
+  ts: TS_ZERO,
+  periodUs: S,
+});
+
+/** A lag of 0 stands at y = 300, and each second is 50 px lower. */
+function plotOf(lags: LagCurve[], { state, ...rest }: Sketch<PaintContext> = {}) {
+  const context = contextWith({ state: { journal: journalWith({ lags }), ...state }, ...rest });
+  return lagPlot(context, AXIS, LOWER, depthScale(4 * S, 4 * S));
+}
+
+test('the worst lag is the highest peak in view, or the present age of the checkpoint', () => {
+  const peaks = curve([500, 9_000], [2_000, 1_500], [3_000, 1_000]);
+  expect(worstLagIn(peaks, S, 4 * S)).toBe(1.5 * S);
+  expect(worstLagIn({ ...peaks, checkpoint: checkpoint(3_000, 800) }, S, 4 * S)).toBe(1.8 * S);
+  expect(worstLagIn(undefined, S, 4 * S)).toBe(0);
+});
+
+test('the top edge is labelled as now, except on a phone', () => {
+  expect([0, S].map((us) => plotOf([]).grid?.label(us))).toEqual([words.now, '1 s']);
+  expect(plotOf([], { layout: { isStacked: true } }).grid?.label(0)).toBe('');
+});
+
+test('the title stands at the bottom, and on a phone moves up if the curve begins in the lower half', () => {
+  const titleAt = (ms: number, isStacked: boolean) => {
+    const lags = [curve([1_400, 4_000 - ms], [1_600, ms], [3_000, 4_000 - ms])];
+    return placesOf(plotOf(lags, { layout: { isStacked } }).notes)[words.lag];
+  };
+  expect([titleAt(3_000, false), titleAt(1_000, true), titleAt(3_000, true)]).toEqual([
+    [110, 484],
+    [110, 484],
+    [110, 309],
+  ]);
+});
+
+test('the chosen changefeed has the thick curve, and curves are named after their changefeeds if there are several', () => {
+  const [own, other] = [curve([2_000, 1_000]), { ...curve([2_000, 2_000]), changefeed: 'cf-2' }];
+  const curvesOf = (...lags: LagCurve[]) =>
+    layersOf(plotOf(lags), 'curve').map((layer) => [layer.width, readingOf(layer)]);
+  expect(curvesOf(own)).toEqual([[2, expect.stringContaining(words.lag)]]);
+  expect(curvesOf(own, other)).toEqual([
+    [0.7, expect.stringContaining('cf-2')],
+    [2, expect.stringContaining('cf-1')],
+  ]);
+  expect(plotOf([curve()]).layers).toEqual([]);
+});
+
+describe('after a click at 2 s', () => {
+  const spike = curve([1_500, 3_000], [2_000, 2_000], [2_500, 2_400], [3_000, 2_000], [3_500, 1_600]);
+  const clicked = (withMs: number, lags = [curve([1_000, 1_000], [3_000, 1_000])]) => ({
+    episode: { from: 2 * S },
+    experiment: {
+      closedAt: 3 * S,
+      without: journalWith({ to: 3 * S, lags }),
+      effects: [{ figure: 'lag', subject: 'cf-1', a: 1_000, b: withMs }] as const,
+    },
+  });
+  const dashedIn = (parts: Sketch<PaintContext>) =>
+    layersOf(plotOf([spike], parts), 'curve').flatMap(({ dashes, samples }) => (dashes ? inMs(samples) : []));
+
+  test('the lag without it is dashed from then on, if the story compares and the other run has the changefeed', () => {
+    expect(dashedIn({ state: clicked(2_400) })).toEqual(['2000:1000 3000:1000']);
+    expect(dashedIn({ state: clicked(2_400), narrative: { compares: false } })).toEqual([]);
+    expect(dashedIn({ state: clicked(2_400, []) })).toEqual([]);
+  });
+
+  test('what it added to the lag is filled, as far as the other run has come', () => {
+    const filledTo = (withMs: number) =>
+      layersOf(plotOf([spike], { state: clicked(withMs) }), 'area').flatMap(({ base }) =>
+        typeof base === 'number' ? [] : inMs(base),
+      );
+    expect([2_400, 900].map(filledTo)).toEqual([['2000:2000 2500:2400 3000:2000'], []]);
+  });
+
+  test('the deepest point since then is labelled, once the curve is 10 px clear of it', () => {
+    const labelsOf = (lags: LagCurve) => layersOf(plotOf([lags], { state: clicked(2_400) }), 'label');
+    expect(labelsOf(spike)).toMatchObject([
+      { words: '2.4 s', sample: { at: 2.5 * S, value: 2.4 * S }, offset: { y: 8 } },
+    ]);
+    expect(labelsOf(curve([2_500, 2_400], [3_000, 2_300]))).toEqual([]);
+    expect(labelsOf(curve([2_500, 4_000], [3_000, 3_000]))[0]?.offset.y).toBe(-8);
+    expect(layersOf(plotOf([spike], { state: clicked(900) }), 'label')).toEqual([]);
+  });
+});
+
+describe('the figure', () => {
+  const notesOf = (ageMs: number, peakMs: number, playing = false) => {
+    const lags = [{ ...curve([3_900, peakMs]), checkpoint: checkpoint(3_900, ageMs) }];
+    return plotOf(lags, { lagUs: 1.2 * S, state: { playing } }).notes;
+  };
+  const heightOf = (...given: Parameters<typeof notesOf>) => placesOf(notesOf(...given))['1.2 s']?.[1];
+
+  test('stands beside the dot that ends the curve, and stays inside the plot', () => {
+    expect(notesOf(900, 1_000)).toContainEqual(expect.objectContaining({ points: [{ x: 400, y: 350 }] }));
+    expect(placesOf(notesOf(900, 1_000))).toMatchObject({ '1.2 s': [408, 346], [words.behind]: [408, 364] });
+    expect([heightOf(0, 0), heightOf(3_900, 4_000)]).toEqual([312, 472]);
+  });
+
+  test('rests at the last peak during play, if the checkpoint’s steps are small', () => {
+    expect([heightOf(1_700, 2_000), heightOf(1_700, 2_000, true), heightOf(900, 2_000, true)]).toEqual([
+      386, 396, 346,
+    ]);
+  });
+
+  test('is what a disaster has lost once the changefeed has ended, and otherwise absent', () => {
+    const recovery = { rpoMs: 1_500, way: null };
+    const notes = placesOf(plotOf([curve()], { frame: { recovery } }).notes);
+    expect(notes).toMatchObject({ '1.5 s': [408, 396], [words.missing]: [408, 414] });
+    expect(Object.keys(placesOf(plotOf([curve()], { lagUs: S }).notes))).toEqual([words.lag]);
+  });
+});

@@ -1,0 +1,235 @@
+import { describe, expect, test } from 'vitest';
+import { rect } from '../base/geometry.ts';
+import { yOf } from '../chart/plot.ts';
+import { AXIS, contextWith, inMs, journalWith, layersOf, MS, NO_EASING, placesOf } from '../chart/testing.ts';
+import { pointsOf, S, seriesOf, waitingFor, writeAt } from '../chart/testing.ts';
+import type { Sketch } from '../chart/testing.ts';
+import type { PaintContext } from '../stage/scene.ts';
+import type { UiState } from '../state/store.ts';
+import { say } from '../strings/index.ts';
+import { latenciesIn, latencyPlot } from './latency-plot.ts';
+
+const words = say.story.chart;
+
+/** With the usual median of 3 ms, the scale ends at 6 ms, and the median stands at y = 150. */
+function plotOf({ state, ...rest }: Sketch<PaintContext> = {}) {
+  return latencyPlot(contextWith({ state: { journal: journalWith(), ...state }, ...rest }), AXIS, NO_EASING);
+}
+const notesOf = (parts?: Sketch<PaintContext>) => placesOf(plotOf(parts).notes);
+const dotsOf = (parts: Sketch<PaintContext>, colour = 'accent') =>
+  layersOf(plotOf(parts), 'dots').flatMap((dots) => (dots.colour === colour ? inMs(dots.samples) : []));
+const labelsOf = (parts: Sketch<PaintContext>) => layersOf(plotOf(parts), 'label');
+const withMedian = (writeP50Ms: number | null, failedWrites = 0) => ({
+  journal: journalWith({ figures: { writeP50Ms, failedWrites } }),
+});
+
+const KILL = { at: 2 * S, do: 'kill', process: 'store-1' } as const;
+function clicked(pair: Sketch<NonNullable<UiState['experiment']>['pair']> = {}) {
+  return {
+    episode: { from: 2 * S, isMine: true, commands: [KILL] },
+    experiment: {
+      without: journalWith(),
+      pair: { with: { waitedWrites: 0 }, testWrites: [], retries: [], twins: [], ...pair },
+    },
+  };
+}
+
+describe('the scale', () => {
+  test('counts the slowest write in view, and a write that still waits by its age', () => {
+    const slowest = pointsOf([500, 900], [2_000, 7], [3_000, 5]);
+    expect(latenciesIn(journalWith({ slowest }), S, 4 * S)).toEqual({ medianUs: 3 * MS, slowestUs: 7 * MS });
+    const writes = [writeAt(3_800, null)];
+    expect(latenciesIn(journalWith({ slowest, writes }), S, 4 * S).slowestUs).toBe(200 * MS);
+    expect(latenciesIn(null, S, 4 * S)).toEqual({ medianUs: null, slowestUs: 0 });
+  });
+
+  test('is based on the median, unless there is none or it is that of an outage', () => {
+    const middleOf = (ms: number | null) => 0.5 / plotOf({ state: withMedian(ms) }).scale.heightOf(MS);
+    expect([1, 20, null, 900].map((ms) => Math.round(middleOf(ms)))).toEqual([1, 20, 3, 3]);
+  });
+
+  test('reaches the oldest write that waits, and is labelled in milliseconds', () => {
+    const { scale, grid } = plotOf({ frame: { outcome: waitingFor(1_000) } });
+    expect(scale.ticks(9).map((us) => grid?.label(us))).toEqual(['10 ms', '100 ms', '1 s']);
+  });
+});
+
+describe('the figures', () => {
+  test('have the median at its height right of the playhead, with the longer name where that fits', () => {
+    expect(notesOf({ now: 3.9 * S })).toMatchObject({
+      '3.0 ms': [398, 150],
+      [words.medianInView]: [398, 168],
+    });
+    expect(notesOf({ now: 4 * S })).toMatchObject({ [words.median]: [408, 168] });
+  });
+
+  test('have the age of a waiting write at its height, and keep the median inside the plot', () => {
+    const plot = plotOf({ frame: { outcome: waitingFor(1_000) } });
+    expect(placesOf(plot.notes)['1.0 s']?.[1]).toBeCloseTo(yOf(plot, S), 0);
+    expect(placesOf(plot.notes)['3.0 ms']).toEqual([408, 221.4]);
+  });
+
+  test('leave the median 44 px of room below a waiting write', () => {
+    const notes = notesOf({ frame: { outcome: waitingFor(2) } });
+    expect(notes).toMatchObject({ '2.0 ms': [408, 175.2], '3.0 ms': [408, 219.2] });
+  });
+
+  test('count failed writes at the top, and in a low plot drop the median unless figures have one line', () => {
+    const state = withMedian(3, 7);
+    expect(notesOf({ state })).toMatchObject({ 7: [408, 64.7], '3.0 ms': [408, 150] });
+    const latency = rect(100, 50, 400, 60);
+    expect(notesOf({ state, layout: { latency } })).not.toHaveProperty(['3.0 ms']);
+    expect(notesOf({ state, layout: { latency, isCompact: true } })).toMatchObject({
+      [`7 ${words.failed}`]: [408, 56.7],
+      '3.0 ms': [408, 80],
+    });
+  });
+
+  test('give way to a note if the journal is known to have no writes', () => {
+    expect(notesOf({ state: withMedian(null) })[words.noWrites]).toEqual([248, 150]);
+    const forgotten = { ...withMedian(null).journal, keptFrom: 5 * S };
+    for (const journal of [journalWith(), forgotten, null])
+      expect(notesOf({ state: { journal } })).not.toHaveProperty([words.noWrites]);
+  });
+});
+
+describe('the key', () => {
+  const dashed = words.dashed(words.ghost(true, 1, true));
+  const wide = { latency: rect(100, 50, 900, 200) };
+
+  test('stands above the right corner, is shorter in a narrow plot, and is left out on a phone', () => {
+    expect(notesOf({ layout: wide })[words.latencyKey]).toEqual([1_000, 36]);
+    const latency = rect(100, 50, 128 + 6.6 * words.dots.length + 1, 200);
+    expect(notesOf({ layout: { latency } })).toHaveProperty([words.dots]);
+    expect(notesOf({ layout: { latency: { ...latency, w: latency.w - 2 } } })).not.toHaveProperty([
+      words.dots,
+    ]);
+    expect(notesOf({ layout: { ...wide, isStacked: true } })).not.toHaveProperty([words.latencyKey]);
+  });
+
+  test('explains the dashes while a click is compared and marked', () => {
+    const compared = { state: clicked(), layout: wide };
+    expect(notesOf(compared)).toHaveProperty([`${words.dots} · ${dashed}`]);
+    for (const other of [{ isMarked: false }, { narrative: { compares: false } }])
+      expect(notesOf({ ...compared, ...other })).toHaveProperty([words.latencyKey]);
+  });
+
+  test('is only the plot’s name, inside it, below the plot of a design', () => {
+    expect(notesOf({ layout: { chart: 'lag' } })[words.latency]).toEqual([108, 61]);
+  });
+});
+
+describe('a click', () => {
+  const twin = { at: 2_500 * MS, withUs: 4 * MS, withoutUs: 2 * MS };
+  const retry = { ...twin, at: 3 * S };
+
+  test('has a dot for each write that it slowed, until it is no longer marked or a second click follows', () => {
+    const state = clicked({ twins: [twin] });
+    expect(dotsOf({ state })).toEqual(['2500:4']);
+    expect(dotsOf({ state, isMarked: false })).toEqual([]);
+    const episode = { ...state.episode, commands: [KILL, { ...KILL, at: 3 * S }] };
+    expect(dotsOf({ state: { ...state, episode } })).toEqual([]);
+  });
+
+  test('has its first retry labelled, unless a write waited or a test write was slowed', () => {
+    const retries = [retry, twin];
+    expect(labelsOf({ state: clicked({ retries }) })).toMatchObject([
+      { words: '4.0 ms', sample: { at: 3 * S }, offset: { x: 7, y: -7 } },
+    ]);
+    for (const graver of [{ with: { waitedWrites: 1 } }, { testWrites: [twin] }])
+      expect(labelsOf({ state: clicked({ retries, ...graver }) })).toEqual([]);
+  });
+
+  test('keeps a label below the line of the title', () => {
+    const state = clicked({ retries: [{ ...retry, withUs: 6 * MS }] });
+    expect(labelsOf({ state })[0]?.offset.y).toBe(25);
+  });
+});
+
+describe('a test write', () => {
+  const split = (atMs: number, key: string) =>
+    [
+      { at: (atMs - 2) * MS, do: 'splitRegion', region: 1 },
+      { at: atMs * MS, do: 'put', key, value: 'test-of-region-1' },
+    ] as const;
+  const commands = [...split(2_000, 'old'), ...split(3_000, 'new')];
+  const name = say.story.verbs.names.split;
+  const older = (tookMs: number, costs: Sketch<UiState['journal'] & object>['costs'] = []) => ({
+    commands,
+    journal: journalWith({ writes: [writeAt(1_000, 3), writeAt(2_000, tookMs, 'old')], costs }),
+  });
+
+  test('of an earlier action is named after it if it took over 1.5 times the median', () => {
+    expect(labelsOf({ state: older(5) })).toMatchObject([
+      { words: name, align: 'center', sample: { at: 2_005 * MS, value: 5 * MS } },
+    ]);
+    expect(labelsOf({ state: older(4) })).toEqual([]);
+  });
+
+  test('is not named if it overlaps an outage of writes', () => {
+    const named = (of: 'writes' | 'view', fromMs: number, toMs: number) =>
+      labelsOf({ state: older(5, [{ of, from: fromMs * MS, to: toMs * MS }]) }).length;
+    expect([named('writes', 1_000, 2_001), named('writes', 2_004, 3_000)]).toEqual([0, 0]);
+    expect([named('writes', 0, 1_999), named('writes', 2_006, 3_000), named('view', 0, 3_000)]).toEqual([
+      1, 1, 1,
+    ]);
+  });
+
+  test('of the present action has a large dot and its exact figure, above the earlier spikes', () => {
+    const testWrites = [{ key: 'new', at: 3_004 * MS, withUs: 4 * MS }];
+    const state = { ...older(5), ...clicked({ testWrites }) };
+    const [told] = labelsOf({ state });
+    expect(told).toMatchObject({ words: words.testWrite(name, 4 * MS), align: 'right' });
+    expect(told?.sample.value).toBeCloseTo(1.15 * 5 * MS);
+    expect(dotsOf({ state })).toEqual(['3004:4', '2005:5']);
+    expect(dotsOf({ state, now: 3_001 * MS })).toEqual(['2005:5']);
+  });
+});
+
+describe('a single write', () => {
+  test('that is selected has a dot where it ended, or at its present age', () => {
+    const selected = (ending: 'acked' | null, now: number) =>
+      dotsOf({ state: { waterfall: { request: 1, at: 2 * S, to: 3 * S, ending } }, now }, 'ink');
+    expect([4 * S, 2.5 * S, S].map((now) => selected('acked', now))).toEqual([
+      ['3000:1000'],
+      ['2500:500'],
+      [],
+    ]);
+    expect(selected(null, 4 * S)).toEqual(['4000:2000']);
+    expect(dotsOf({ state: { waterfall: 'missing' } }, 'ink')).toEqual([]);
+  });
+
+  test('that the story follows has a dot once it is answered, and a label unless the chart is compact', () => {
+    const followed = { write: { at: 2 * S }, answeredAt: 2_004 * MS };
+    const narrative = { followed };
+    expect(dotsOf({ narrative })).toEqual(['2004:4']);
+    expect(labelsOf({ narrative })).toMatchObject([{ words: words.thisWrite(4 * MS) }]);
+    expect(labelsOf({ narrative, layout: { isCompact: true } })).toEqual([]);
+    for (const change of [{ isTest: true }, { answeredAt: null }, { answeredAt: 5 * S }] as const)
+      expect(dotsOf({ narrative: { followed: { ...followed, ...change } } })).toEqual([]);
+  });
+});
+
+test('writes that are no longer kept are a band from their median to their 99th percentile', () => {
+  const series = seriesOf({ 'write-p50': [2, 3, 3, 3], 'write-p99': [4, 5, 5, 5] });
+  const bandsOf = (keptFrom: number) =>
+    layersOf(plotOf({ state: { series, journal: journalWith({ keptFrom }) } }), 'area').map(
+      ({ samples, base }) => [inMs(samples), typeof base === 'number' ? base : inMs(base)],
+    );
+  expect(bandsOf(1.2 * S)).toEqual([['500:4 1500:5', '500:2 1500:3']]);
+  expect(bandsOf(0)).toEqual([]);
+});
+
+test('RawKV CDC, and no other design, has its baseline’s median in grey on a wider clearing', () => {
+  const baseline = { series: seriesOf({ 'write-p50': [1, 2] }) };
+  const plotUnder = (design: 'rawkv-cdc' | 'ticdc') =>
+    plotOf({ state: { comparison: { design, own: { frame: { at: 0 } }, baseline } } });
+  const [, ...lines] = layersOf(plotUnder('rawkv-cdc'), 'line');
+  expect(lines.map(({ colour, width, samples }) => [colour, width, inMs(samples)])).toEqual([
+    ['panel', 5.5, '0:1 1000:2'],
+    ['ink3', 2.5, '0:1 1000:2'],
+  ]);
+  expect(placesOf(plotUnder('rawkv-cdc').notes)[say.designs.medianWithoutCdc]).toEqual([108, 238]);
+  expect(layersOf(plotUnder('ticdc'), 'line')).toHaveLength(1);
+  expect(placesOf(plotUnder('ticdc').notes)).not.toHaveProperty([say.designs.medianWithoutCdc]);
+});

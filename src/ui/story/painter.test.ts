@@ -1,0 +1,120 @@
+import { expect, test } from 'vitest';
+import { TS_ZERO } from '../../model/ts.ts';
+import { grown, rect } from '../base/geometry.ts';
+import {
+  AXIS,
+  COLOURS,
+  contextWith,
+  journalWith,
+  LOWER,
+  pointsOf,
+  recordingBrush,
+} from '../chart/testing.ts';
+import { S, sketch, UPPER, writeAt } from '../chart/testing.ts';
+import type { Sketch } from '../chart/testing.ts';
+import type { Scene } from '../stage/scene.ts';
+import type { UiState } from '../state/store.ts';
+import { say } from '../strings/index.ts';
+import { StagePainter } from './painter.ts';
+
+const HEADER = rect(0, 10, 80, 20);
+
+/** Paints the chart alone at 4 s. A write of 3 ms stands at y = 150, and each millisecond is 33 px higher. */
+function painted(
+  given: Sketch<UiState> = {},
+  parts: Sketch<Scene['layout']> = {},
+  painter = new StagePainter(),
+  wallMs = 0,
+) {
+  const { state, layout, narrative, changefeed, frame } = contextWith({
+    state: { cursor: 4 * S, heldWindow: AXIS.window, journal: journalWith(), ...given },
+    layout: { hasPresent: false, header: HEADER, bands: [], tide: null, ...parts },
+  });
+  const { ctx, calls } = recordingBrush();
+  painter.paint(ctx, { ...state, frame }, COLOURS, sketch({ layout, narrative, changefeed }), wallMs);
+  return { painter, words: calls.flatMap(({ name, args }) => (name === 'fillText' ? [args[0]] : [])) };
+}
+const lagging = (ms: number) => ({
+  journal: journalWith({ lags: [{ changefeed: 'cf-1', points: pointsOf([2_000, ms]), checkpoint: null }] }),
+});
+
+test('the layout decides which plots are painted', () => {
+  const { latency, lag } = say.story.chart;
+  const titlesOf = (layout: Sketch<Scene['layout']>) =>
+    painted({}, layout).words.filter((words) => words === latency || words === lag);
+  expect([titlesOf({}), titlesOf({ lag: null })]).toEqual([[lag], []]);
+  expect(titlesOf({ chart: 'rpo', panels: [LOWER] })).toEqual([latency]);
+  expect(titlesOf({ chart: 'rpo', panels: [LOWER], latency: { ...UPPER, h: 0 } })).toEqual([]);
+  expect(titlesOf({ chart: 'view-age', panels: [UPPER, LOWER] })).toEqual([]);
+  expect(painted({}, { hasChart: false }).words).toEqual([]);
+});
+
+test('the pointer finds the nearest write within 6 px, or on a phone within 12 px', () => {
+  const writes = [writeAt(1_997, 3, 'a'), writeAt(2_037, 3, 'b'), writeAt(4_500, 3, 'future')];
+  const state = { journal: journalWith({ writes }) };
+  const { painter } = painted(state);
+  expect([201, 203, 212].map((x) => painter.writeAt({ x, y: 150 })?.key)).toEqual(['a', 'b', undefined]);
+  expect(painter.writeAt({ x: 400, y: 250 })).toBeUndefined();
+  expect(painted(state, { isStacked: true }).painter.writeAt({ x: 212, y: 150 })?.key).toBe('b');
+  expect(new StagePainter().writeAt({ x: 200, y: 150 })).toBeUndefined();
+});
+
+test('a write is not found from outside its plot', () => {
+  const { painter } = painted({ journal: journalWith({ writes: [writeAt(1_994, 6), writeAt(3_000, 0)] }) });
+  const isFound = (x: number, y: number) => painter.writeAt({ x, y }) !== undefined;
+  expect([isFound(200, 51), isFound(200, 49)]).toEqual([true, false]);
+  expect([isFound(300, 249), isFound(300, 251)]).toEqual([true, false]);
+});
+
+test('the readout is that of a write, or else of a line', () => {
+  const journal = journalWith({
+    writes: [writeAt(1_997, 3, 'apple')],
+    slowest: pointsOf([2_000, 3], [2_500, 3]),
+  });
+  const { painter } = painted({ journal });
+  expect(painter.readoutAt({ x: 202, y: 152 })).toEqual({
+    x: 200,
+    y: 150,
+    words: expect.stringContaining('apple'),
+  });
+  expect(painter.readoutAt({ x: 245, y: 155 })).toMatchObject({ x: 250, y: 150 });
+  expect(painter.readoutAt({ x: 245, y: 200 })).toBeNull();
+});
+
+test('the lag’s plot is deep enough for the worst lag, and until the first checkpoint at least 2 s deep', () => {
+  const isAt = (state: Sketch<UiState>, y: number) =>
+    painted(state).painter.readoutAt({ x: 200, y })?.y === y;
+  expect([isAt(lagging(4_000), 460), isAt(lagging(750), 450)]).toEqual([true, true]);
+  const checkpoint = { at: 4 * S, ageUs: 0, ts: TS_ZERO };
+  const journal = journalWith({ lags: [{ changefeed: 'cf-1', points: pointsOf([2_000, 500]), checkpoint }] });
+  expect(isAt({ journal }, 350)).toBe(true);
+});
+
+test('a scale follows its goal smoothly only during play, and unless motion is reduced', () => {
+  const secondPicture = (state: Sketch<UiState>) => {
+    const { painter } = painted({ ...state, ...lagging(750) }, {}, undefined, 1_000);
+    painted({ ...state, ...lagging(2_000) }, {}, painter, 1_110);
+    return [433, 499].flatMap((y) => painter.readoutAt({ x: 200, y })?.y ?? []).map(Math.round);
+  };
+  // The depth goes from 1 s to 3 s, and is at 2 s after one half-life.
+  expect(secondPicture({ playing: true })).toEqual([500]);
+  expect(secondPicture({ playing: false })).toEqual([433]);
+  expect(secondPicture({ playing: true, reducedMotion: true })).toEqual([433]);
+});
+
+test('a lesson can point at each part that has room, with a ring 7 px inside it', () => {
+  const partsOf = (layout: Sketch<Scene['layout']>) => Object.fromEntries(painted({}, layout).painter.parts);
+  expect(
+    partsOf({
+      bands: [{ box: rect(0, 30, 80, 20) }, { box: rect(0, 50, 80, 40) }],
+      tide: rect(0, 90, 80, 0),
+    }),
+  ).toEqual({
+    'stage:regions': grown(HEADER, -7),
+    'stage:zones': grown(rect(0, 30, 80, 60), 4 - 7),
+    'stage:chart': grown(UPPER, -7),
+    'stage:lag': grown(LOWER, -7),
+  });
+  expect(partsOf({ chart: 'rpo', panels: [UPPER] })['stage:lag']).toEqual(grown(UPPER, -7));
+  expect(Object.keys(partsOf({ hasChart: false }))).toEqual(['stage:regions']);
+});
