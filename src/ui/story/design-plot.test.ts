@@ -72,12 +72,15 @@ test('without a baseline, the lag without a click is drawn from the click on', (
   expect(drawn({ state, narrative: { compares: false } }).curves).toEqual([]);
 });
 
-test.each([600])('a lesson can point at the baseline’s figure of %d ms and its name', (lagMs) => {
-  const { plot, parts } = drawn({ state: compared(side(1_500), side(lagMs)) });
-  const name = say.designs.sides['no-failures'].short;
-  const y = textsOf(plot.notes).find(({ colour }) => colour === 'ink3')?.y ?? NaN;
-  // The figure's letters are 18.9 px high, and those of the name, 18 px lower, 11.25 px.
-  const box = { x: 408, y: y - 9.45, w: 0.55 * Math.max(5 * 21, name.length * 12.5), h: 9.45 + 18 + 5.625 };
-  const near = Object.entries(box).map(([side, px]) => [side, expect.closeTo(px)]);
-  expect(parts).toEqual([['chart:baseline', Object.fromEntries(near)]]);
-});
+test.each([600, 1_500])(
+  'beside a run at 1500 ms, a lesson can point at the baseline’s %d ms and its name',
+  (lagMs) => {
+    const { plot, parts } = drawn({ state: compared(side(1_500), side(lagMs)) });
+    const name = say.designs.sides['no-failures'].short;
+    const y = textsOf(plot.notes).find(({ colour }) => colour === 'ink3')?.y ?? NaN;
+    // The figure's letters are 18.9 px high, and those of the name, 18 px lower, 11.25 px.
+    const box = { x: 408, y: y - 9.45, w: 0.55 * Math.max(5 * 21, name.length * 12.5), h: 9.45 + 18 + 5.625 };
+    const near = Object.entries(box).map(([side, px]) => [side, expect.closeTo(px)]);
+    expect(parts).toEqual([['chart:baseline', Object.fromEntries(near)]]);
+  },
+);

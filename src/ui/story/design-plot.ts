@@ -8,7 +8,7 @@ import { lagsUntil } from '../chart/lag.ts';
 import { twinStyle } from '../chart/latency.ts';
 import { describeAs } from '../chart/readout.ts';
 import { text } from '../chart/shapes.ts';
-import type { Shape } from '../chart/shapes.ts';
+import type { Shape, Text } from '../chart/shapes.ts';
 import { markLayers } from '../chart/stage-notes.ts';
 import { nameOfSide } from '../narration/design-table.ts';
 import type { ChartId } from '../stage/layout.ts';
@@ -108,8 +108,11 @@ function nameBaseline(
   baseline: DesignCurve | undefined,
 ): void {
   const { words, meaning } = baseline?.figure ?? {};
+  // The run's figure can have the same words, so the colour tells the two apart.
+  const isOfBaseline = (note: Text) =>
+    note.words === meaning || (note.words === words && note.colour === baseline?.colour);
   const [top, bottom = top] = notes.flatMap((note) =>
-    note.is === 'text' && (note.words === words || note.words === meaning) ? boxOf(context, note) : [],
+    note.is === 'text' && isOfBaseline(note) ? boxOf(context, note) : [],
   );
   if (top !== undefined && bottom !== undefined)
     context.parts.push([
