@@ -1,6 +1,19 @@
 import { expect, test } from 'vitest';
-import { AXIS, contextWith, inMs, journalWith, layersOf, MS, NO_EASING, placesOf } from '../chart/testing.ts';
-import { pointsOf, S, seriesOf, textsOf, UPPER } from '../chart/testing.ts';
+import {
+  AXIS,
+  contextWith,
+  inMs,
+  journalWith,
+  layersOf,
+  MS,
+  NO_EASING,
+  placesOf,
+  pointsOf,
+  S,
+  seriesOf,
+  textsOf,
+  UPPER,
+} from '../chart/testing.ts';
 import type { Sketch } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
@@ -80,7 +93,7 @@ test.each([600, 1_500])(
     const y = textsOf(plot.notes).find(({ colour }) => colour === 'ink3')?.y ?? NaN;
     // The figure's letters are 18.9 px high, and those of the name, 18 px lower, 11.25 px.
     const box = { x: 408, y: y - 9.45, w: 0.55 * Math.max(5 * 21, name.length * 12.5), h: 9.45 + 18 + 5.625 };
-    const near = Object.entries(box).map(([side, px]) => [side, expect.closeTo(px)]);
+    const near = Object.entries(box).map(([key, px]) => [key, expect.closeTo(px)]);
     expect(parts).toEqual([['chart:baseline', Object.fromEntries(near)]]);
   },
 );

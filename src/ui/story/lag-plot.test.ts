@@ -2,8 +2,19 @@ import { describe, expect, test } from 'vitest';
 import type { LagCurve } from '../../model/journal.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import { depthScale } from '../chart/scales.ts';
-import { AXIS, contextWith, inMs, journalWith, layersOf, LOWER, MS, placesOf } from '../chart/testing.ts';
-import { pointsOf, readingOf, S } from '../chart/testing.ts';
+import {
+  AXIS,
+  contextWith,
+  inMs,
+  journalWith,
+  layersOf,
+  LOWER,
+  MS,
+  placesOf,
+  pointsOf,
+  readingOf,
+  S,
+} from '../chart/testing.ts';
 import type { Sketch } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';

@@ -1,8 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { rect } from '../base/geometry.ts';
 import { yOf } from '../chart/plot.ts';
-import { AXIS, contextWith, inMs, journalWith, layersOf, MS, NO_EASING, placesOf } from '../chart/testing.ts';
-import { pointsOf, S, seriesOf, waitingFor, writeAt } from '../chart/testing.ts';
+import {
+  AXIS,
+  contextWith,
+  inMs,
+  journalWith,
+  layersOf,
+  MS,
+  NO_EASING,
+  placesOf,
+  pointsOf,
+  S,
+  seriesOf,
+  waitingFor,
+  writeAt,
+} from '../chart/testing.ts';
 import type { Sketch } from '../chart/testing.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import type { UiState } from '../state/store.ts';
@@ -232,4 +245,8 @@ test('RawKV CDC, and no other design, has its baseline’s median in grey on a w
   expect(placesOf(plotUnder('rawkv-cdc').notes)[say.designs.medianWithoutCdc]).toEqual([108, 238]);
   expect(layersOf(plotUnder('ticdc'), 'line')).toHaveLength(1);
   expect(placesOf(plotUnder('ticdc').notes)).not.toHaveProperty([say.designs.medianWithoutCdc]);
+});
+
+test('dots grow with the page, from a radius of 1.5 px', () => {
+  expect([0.5, 2].map((unit) => layersOf(plotOf({ unit }), 'dots')[0]?.radius)).toEqual([1.5, 4.2]);
 });

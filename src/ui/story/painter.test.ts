@@ -9,8 +9,11 @@ import {
   LOWER,
   pointsOf,
   recordingBrush,
+  S,
+  sketch,
+  UPPER,
+  writeAt,
 } from '../chart/testing.ts';
-import { S, sketch, UPPER, writeAt } from '../chart/testing.ts';
 import type { Sketch } from '../chart/testing.ts';
 import type { Scene } from '../stage/scene.ts';
 import type { UiState } from '../state/store.ts';

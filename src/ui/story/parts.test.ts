@@ -21,7 +21,7 @@ function partsOf(
   return stagePartsOf(
     SCENARIO,
     frame,
-    sketch({ ...INITIAL, ...state }),
+    sketch<UiState>({ ...(INITIAL as object), ...state }),
     sketch({ ...plain, staging: {}, hasChangefeed: false, hasSwitch: true, ...composed }),
   );
 }

@@ -1,7 +1,19 @@
 import { expect, test } from 'vitest';
 import type { StreamRow } from '../../model/streaming/rows.ts';
-import { AXIS, contextWith, inMs, layersOf, LOWER, NO_EASING, placesOf, S } from '../chart/testing.ts';
-import { seriesOf, sketch, textsOf, UPPER } from '../chart/testing.ts';
+import {
+  AXIS,
+  contextWith,
+  inMs,
+  layersOf,
+  LOWER,
+  NO_EASING,
+  placesOf,
+  S,
+  seriesOf,
+  sketch,
+  textsOf,
+  UPPER,
+} from '../chart/testing.ts';
 import type { Sketch } from '../chart/testing.ts';
 import type { UiState } from '../state/store.ts';
 import { sentenceCase } from '../strings/format.ts';
