@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { SpareEngine } from '../../worker/protocol.ts';
 import { say } from '../strings/index.ts';
 import type { Page } from './page.ts';
 import { loaded } from './testing.ts';
@@ -8,11 +9,12 @@ import { startComparison } from './variant.ts';
 async function pageWithRun() {
   const { controller, store, scenario } = await loaded();
   const owners: AbortSignal[] = [];
-  const startSpareEngine = (owner: AbortSignal) => {
+  const startSpareEngine: Page['startSpareEngine'] = (owner) => {
     owners.push(owner);
-    return { load: () => new Promise(() => {}) };
+    const engine: Pick<SpareEngine, 'load'> = { load: () => new Promise(() => {}) };
+    return engine as SpareEngine;
   };
-  const page = { controller, startSpareEngine } as unknown as Page;
+  const page = { controller, startSpareEngine } as Page;
   const compare = (until: string, set: string[] = []) => {
     startComparison(page, scenario, { set, on: [], off: [], do: [] }, until);
     return store.getState().variant;

@@ -141,3 +141,7 @@ test('an outage is told from the start of its shade, by its failures if it has a
   expect(told(outage(0, 1, down('pd-1')), wait)).toEqual([[3, 4]]);
   expect(told(outage(2, 3, ['cause.retrying', 'client-1'], false))).toEqual([]);
 });
+
+test('a label that is wider than its plot is shortened', () => {
+  expect(Object.keys(notesOn([PD_1], {}, [], { ...LOWER, w: 90 }).places)).toEqual(['pd-1 is do…']);
+});
