@@ -62,14 +62,17 @@ export function tell(told: string | Statement | readonly Statement[]): string {
 
 /** What happened, as a line of the log in the language of the page. */
 export function tellEvent(event: TraceEvent): string {
-  return withShortTs(lineOf(withKeyQuoted(event), lines, vocabulary));
+  return withShortTs(lineOf(withTypedQuoted(event), lines, vocabulary));
 }
 
-/** Quotes a key that looks like a server's name, such as `store-2`, so that the page does not respell it. */
-function withKeyQuoted(event: TraceEvent): TraceEvent {
-  const isLikeServer =
-    'key' in event && typeof event.key === 'string' && withStageNames(event.key) !== event.key;
-  return isLikeServer ? Object.assign({}, event, { key: `“${event.key}”` }) : event;
+/** Quotes a key or value that looks like a server's name, such as `store-2`, so that the page does not respell it. */
+function withTypedQuoted(event: TraceEvent): TraceEvent {
+  const quoted = ['key', 'primary', 'value', 'expected'].flatMap((field) => {
+    const text: unknown = Reflect.get(event, field);
+    const isTyped = 'key' in event && typeof text === 'string';
+    return isTyped && withStageNames(text) !== text ? [[field, `“${text}”`]] : [];
+  });
+  return quoted.length === 0 ? event : { ...event, ...Object.fromEntries(quoted) };
 }
 
 /** The words of what the engine says, in the language of the page. */

@@ -6,5 +6,5 @@ import { tellEvent } from './index.ts';
 test("a line of the log keeps a key and a value that look like servers' names", () => {
   const read = { client: 'client-1', request: 1, op: 'get', ts: 1 as Ts, latencyUs: 1 } as const;
   const line = tellEvent({ kind: 'client.acked', ...read, key: 'store-2', value: 'capture-a' });
-  expect(withStageNames(line)).toContain('reads “store-2” = "capture-a"');
+  expect(withStageNames(line)).toContain('reads “store-2” = “capture-a”');
 });
