@@ -1,0 +1,85 @@
+import { needsAction } from '../../model/cause.ts';
+import type { ActionKind } from '../../model/command.ts';
+import { OBSERVED_US } from '../../model/experiment.ts';
+import type { ExperimentSpec, Figures } from '../../model/experiment.ts';
+import type { ChangefeedId } from '../../model/ids.ts';
+import type { Effect } from '../../model/outcome.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { writesRawKeys } from '../../scenario/workloads/traits.ts';
+import { isStop } from '../causes/finding.ts';
+import { ofPdItself } from '../causes/pd.ts';
+import { Present } from '../causes/present.ts';
+import { LAG_MIN_US } from '../outcome/effects.ts';
+import type { Run } from '../run/run.ts';
+
+/** The conditions under which an experiment may close. */
+
+/** A fault does its harm when a timeout or a lease runs out, and a view grows old only over several barriers. */
+const LASTING_US = 3_000_000;
+const VIEWS_US = 6_000_000;
+/** Two healthy lags differ by up to one step of the checkpoint. */
+const SAME_LAG_US = 250_000;
+/** A lag that has come down must stay down for this long. */
+const CONFIRMED_US = 300_000;
+
+type Compared = Pick<Figures, 'lags' | 'readers' | 'withoutServiceMs'>;
+
+/** Follows how far the run with the commands is behind the run without them. */
+export class CatchUp {
+  /** When its changefeeds were level again, after one had been behind; null while one is, or if none ever was. */
+  at: SimTime | null = null;
+  private wasBehind = false;
+
+  /** Takes one sample of both runs; true if no changefeed, view or reader is behind, or has only just caught up. */
+  compare(own: Compared, without: Compared, changefeeds: readonly ChangefeedId[], now: SimTime): boolean {
+    const excess = own.lags.map(({ id, us }) => ({
+      id,
+      us: us - (without.lags.find((other) => other.id === id)?.us ?? Infinity),
+    }));
+    const isBehind = excess.some(({ id, us }) => changefeeds.includes(id) && us > SAME_LAG_US);
+    if (isBehind || this.wasBehind) this.at = isBehind ? null : now;
+    this.wasBehind = isBehind;
+    const isOlder = excess.some(({ us }) => us > LAG_MIN_US);
+    const hasGap = own.readers?.some(({ gapUs }) => gapUs > 0) === true;
+    return !(isBehind || isOlder || hasGap) && now - (this.at ?? -Infinity) >= CONFIRMED_US;
+  }
+}
+
+/** The run without the commands is still worse off, but not yet by enough to tell. `isWaiting`: its writes wait. */
+export function isReliefPending(
+  { with: own, without, differences }: { with: Compared; without: Compared; differences: readonly Effect[] },
+  isWaiting: boolean,
+): boolean {
+  const differs = (figure: Effect['figure'], subject: string | null) =>
+    differences.some((each) => each.figure === figure && each.subject === subject);
+  // The further pairs elect sooner or later than this one, so a difference at the threshold would not come again.
+  const isClear = differs('withoutService', null) && without.withoutServiceMs >= 2 * own.withoutServiceMs;
+  if (isWaiting && !isClear) return true;
+  if (without.readers?.some(({ id, gapUs }) => gapUs > 0 && !differs('readGap', id)) === true) return true;
+  return without.lags.some(
+    ({ id, us }) =>
+      us > (own.lags.find((lag) => lag.id === id)?.us || Infinity) + LAG_MIN_US && !differs('lag', id),
+  );
+}
+
+/** PD is lost until somebody acts, and stores stamp writes only for as long as their caches last. */
+export function livesOnCachedTimestamps(run: Run): boolean {
+  const { config, workload } = run.scenario;
+  if (config.causalTs.generation === 'hlc' || !workload.some(writesRawKeys)) return false;
+  const lost = ofPdItself(new Present(run));
+  return lost !== null && isStop(lost) && needsAction(lost);
+}
+
+/** How long an experiment stays open at least. */
+export function observedUsOf(
+  commands: readonly ScenarioCommand[],
+  { cluster, config }: ScenarioDoc,
+  { horizonUs }: ExperimentSpec,
+): number {
+  const has = (...kinds: ActionKind[]) => commands.some((command) => kinds.includes(command.do));
+  if (cluster.streaming !== undefined) return VIEWS_US;
+  // A new capture gets its share when the owner next balances.
+  if (has('addCapture')) return Math.min(horizonUs, config.ticdc.balanceIntervalUs + OBSERVED_US);
+  return has('fault', 'pause') ? LASTING_US : OBSERVED_US;
+}

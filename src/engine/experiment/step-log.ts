@@ -1,0 +1,102 @@
+import type { SimTime } from '../../model/time.ts';
+import type { TraceKind, TraceRecord } from '../../model/trace.ts';
+
+/** The steps of a protocol are among the first records of each kind, also where a thousand Regions elect at once. */
+const RECORDS_PER_KIND = 120;
+const RECORDS_MAX = 2_000;
+
+/** What a narrator may want to call a step. */
+const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
+  'backup.began',
+  'backup.ended',
+  'backup.restored',
+  'capture.gone',
+  'capture.registered',
+  'cdc.initialized',
+  'cdc.subscribed',
+  'changefeed.state-changed',
+  'client.answered',
+  'command.applied',
+  'command.refused',
+  'ddl.submitted',
+  'ddl.done',
+  'ddl.pulled',
+  'ddl.sent',
+  'ddl.finished',
+  'etcd.lease-expired',
+  'owner.elected',
+  'pd.elected',
+  'pd.operator-cancelled',
+  'pd.operator-created',
+  'pd.operator-finished',
+  'raft.agent-changed',
+  'raft.role-changed',
+  'raft.snapshot-sent',
+  'raft.transfer-started',
+  'recovery.ended',
+  'recovery.failed',
+  'recovery.phase',
+  'recovery.refused',
+  'recovery.served',
+  'redo.meta-read',
+  'region.merge-committed',
+  'region.merge-prepared',
+  'region.split-proposed',
+  'region.updated',
+  'span.state-changed',
+  'stream.answered',
+  'stream.committed',
+  'stream.injected',
+  'stream.passed',
+  'stream.restarting',
+  'stream.moved',
+  'stream.running',
+  'ts.led',
+  'ts.synced',
+  'txn.locks-lost',
+  'txn.locks-moved',
+]);
+
+/** Keeps the protocol events of the run with an experiment's commands, and tracks the work that the commands began. */
+export class StepLog {
+  readonly records: TraceRecord[] = [];
+  private readonly counts = new Map<TraceKind, number>();
+  /** PD's operators that the commands created, and that have not ended. */
+  private readonly operators = new Set<number>();
+  /** The versions of the commands' schema changes that no changefeed is done with. */
+  private readonly jobs = new Set<number>();
+
+  constructor(
+    private readonly commandTimes: readonly SimTime[],
+    /** The values of the commands' test writes. */
+    private readonly testValues: readonly string[],
+  ) {}
+
+  get isPending(): boolean {
+    return this.operators.size + this.jobs.size > 0;
+  }
+
+  note(record: TraceRecord, hasChangefeeds: boolean): void {
+    const { event } = record;
+    if (!STEP_KINDS.has(event.kind)) return;
+    // A test write's answer would be taken for that of the visitor's next request.
+    if (event.kind === 'client.answered' && this.testValues.some((value) => event.typed.includes(value)))
+      return;
+    this.trackWork(record, hasChangefeeds);
+    if (event.kind === 'command.applied') this.counts.clear();
+    const count = this.counts.get(event.kind) ?? 0;
+    if (count >= RECORDS_PER_KIND || this.records.length >= RECORDS_MAX) return;
+    this.counts.set(event.kind, count + 1);
+    this.records.push(record);
+  }
+
+  private trackWork({ at, event }: TraceRecord, hasChangefeeds: boolean): void {
+    const isOwn = this.commandTimes.includes(at);
+    if (event.kind === 'pd.operator-created' && isOwn) this.operators.add(event.operator);
+    if (event.kind === 'pd.operator-finished' || event.kind === 'pd.operator-cancelled')
+      this.operators.delete(event.operator);
+    if (event.kind === 'ddl.submitted' && isOwn) this.jobs.add(event.version);
+    if (event.kind === 'ddl.finished' || (event.kind === 'ddl.done' && !hasChangefeeds))
+      this.jobs.delete(event.version);
+  }
+}
