@@ -9,7 +9,8 @@ const QUICK = [
   'src/engine/golden/{golden,release,saved-links}.test.ts',
   // These run no cluster, or a small one for a moment.
   'src/engine/analysis/{delta-lists,heat,series,write-tracker}.test.ts',
-  'src/engine/flow/*.test.ts',
+  'src/engine/{causes,experiment,flow,journal,waterfall}/*.test.ts',
+  'src/engine/figures/range.test.ts',
   'src/engine/history/{kept-records,packed-states,thinning}.test.ts',
   'src/engine/{export/safe-path,frames/inspect-rows,recovery/losses,run/progress,servers/build,servers/layout}.test.ts',
   'src/engine/sweep/nemesis/{ending,fairness}.test.ts',
@@ -25,6 +26,7 @@ const SLOW = [
   'src/base/{graph-codec,pack}.test.ts',
   'src/dump/{facts,plan/*}.test.ts',
   'src/dump/read/{cells,texts}.test.ts',
+  'src/engine/journal/whole-run.test.ts',
   'src/hunt/draw/draw.test.ts',
   'src/package/layouts.test.ts',
   'src/raft/{bench,fuzz}.test.ts',

@@ -14,8 +14,6 @@ import { storyOf } from '../src/engine/testing.ts';
 import { rowName, sentenceOf, totalsOf } from '../src/ui/waterfall/words.ts';
 import { smallOf } from './light.ts';
 import { partOf } from './matrix.ts';
-import { Meter } from '../src/engine/figures/meter.ts';
-import { Journal } from '../src/engine/journal/journal.ts';
 
 const S = 1_000_000;
 
@@ -221,18 +219,4 @@ test('a replay that keeps up with the run ends like one made afterwards, and cha
   expect(replayed.waterfall?.rows.map(({ bars }) => bars)).toEqual(write.rows.map(({ bars }) => bars));
   expect(playing.fingerprint).toBe(core.fingerprint);
   expect(replay(core, { ...write, at: write.at + 1 })).toBeNull();
-});
-
-test('the slowest write is found after the journal has dropped it', () => {
-  const run = open('a-store-dies').core.runAtCursor;
-  const journal = new Journal(S / 20, new Meter(run));
-  journal.follow(run);
-  for (let request = 0, at = 0; request < 30_000; request++) {
-    const tookUs = request === 7 ? S : 1_000;
-    run.onWrite?.({ is: 'began', n: 2 * request, at, request, op: 'put', key: 'a' });
-    at += tookUs;
-    run.onWrite?.({ is: 'ended', n: 2 * request + 1, at, request, how: 'acked', tookUs });
-  }
-  expect(journal.writes.keptFrom).toBeGreaterThan(2 * S);
-  expect(journal.slowestWrite(0, 40 * S)).toEqual({ request: 7, at: 7_000 });
 });

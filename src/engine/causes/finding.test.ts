@@ -1,5 +1,17 @@
 import { expect, test } from 'vitest';
-import { finding, ofAll, ofMajority, WEIGHT_US } from './finding.ts';
+import {
+  causeOf,
+  endedBy,
+  finding,
+  heaviest,
+  ifStopOr,
+  lightest,
+  ofAll,
+  ofMajority,
+  via,
+  WEIGHT_US,
+  work,
+} from './finding.ts';
 import type { Found } from './finding.ts';
 
 const stop = { weightUs: WEIGHT_US.stop };
@@ -56,4 +68,80 @@ test('where any one member would do, all failures are named', () => {
     'cause.several',
     [down('b', 1).says, paused('a', 2).says],
   ]);
+});
+
+test('failures that began together are named in the order of their words', () => {
+  expect(ofAll([paused('a', 1), down('b', 1)])?.says).toEqual([
+    'cause.several',
+    [down('b', 1).says, paused('a', 1).says],
+  ]);
+});
+
+test('processes that are down together are so since the last of them went down', () => {
+  expect(ofAll([down('b', 5), down('a', 3)])).toMatchObject({
+    says: ['cause.down', 'a, b'],
+    who: ['a', 'b'],
+    since: 5,
+  });
+});
+
+test('a stop that ends by itself is not joined with a failure', () => {
+  const reconnecting = finding(['cause.reconnecting', 'a', 'b'], [], { ...stop, end: 'retry' });
+  expect(lost(null, reconnecting, down('c', 1))).toBe(reconnecting);
+});
+
+const WORK = work(['cause.catching-up'], []);
+const STEP = finding(['cause.no-owner'], []);
+
+test('a stop outweighs a step, a step ordinary work, and that nothing', () => {
+  expect([heaviest(null, WORK, down('a', 1), STEP), heaviest(WORK, STEP, null), heaviest()]).toEqual([
+    down('a', 1),
+    STEP,
+    null,
+  ]);
+  expect([lightest([STEP, WORK, down('a', 1)]), lightest([STEP, null]), lightest([])]).toEqual([
+    WORK,
+    null,
+    null,
+  ]);
+});
+
+test('of two stops, one that needs a person counts, and then the older one', () => {
+  expect(heaviest(endedBy('election', down('a', 1)), down('b', 2))).toEqual(down('b', 2));
+  expect(heaviest(down('a', 2), down('b', 1), down('c', 3))).toEqual(down('b', 1));
+});
+
+test('of two steps the first counts, whatever their ages', () => {
+  expect(heaviest({ ...STEP, since: 2 }, { ...STEP, since: 1 })?.since).toBe(2);
+});
+
+test('on a path that is not late, only a stop counts', () => {
+  expect([ifStopOr(false, STEP), ifStopOr(true, STEP), ifStopOr(false, down('a', 1))]).toEqual([
+    null,
+    STEP,
+    down('a', 1),
+  ]);
+});
+
+test('a timer ends only a stop', () => {
+  expect([endedBy('lease', STEP, 9), endedBy('lease', null)]).toEqual([STEP, null]);
+});
+
+test('a cause has its chain from the outside in, and its times in ms', () => {
+  const found = via(['via.owner'], via(['via.etcd'], endedBy('lease', down('a', 2_000), 9_000)));
+  expect(causeOf(found, 5_000)).toMatchObject({
+    chain: [['via.owner'], ['via.etcd']],
+    sinceMs: 2,
+    end: 'lease',
+    endsAtMs: 9,
+  });
+});
+
+test('where nothing is found, the cause is unknown since the wait began', () => {
+  expect(causeOf(via(['via.pd'], null), 5_000)).toMatchObject({
+    says: ['cause.unknown'],
+    end: 'unknown',
+    sinceMs: 5,
+    endsAtMs: null,
+  });
 });

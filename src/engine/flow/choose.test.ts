@@ -2,23 +2,9 @@ import { expect, test } from 'vitest';
 import type { TraceRecord } from '../../model/trace.ts';
 import { choose } from './choose.ts';
 import type { Handled } from './recorder.ts';
+import { sent, timer } from './testing.ts';
 
 const SUBJECT = { regions: [4], spans: [], key: null, isPd: false };
-
-/** Item `seq` is sent at `seq` × 10 µs along a way such as `a>b`, and takes 5 µs. */
-function sent(seq: number, cause: number, way: string, kind: string, fields: object = {}): Handled {
-  const [from = '', to = ''] = way.split('>');
-  const [sentAt, dueAt] = [10 * seq, 10 * seq + 5];
-  const delivery = { from, to, sentAt, dueAt, message: { kind, bytes: 0, ...fields } };
-  return {
-    seq,
-    cause,
-    at: dueAt,
-    process: to,
-    timer: null,
-    sent: { delivery, family: 'pd', fate: 'arrives' },
-  };
-}
 
 function raft(seq: number, cause: number, way: string, type: string, fields: object = {}, region = 4) {
   const message = {
@@ -32,10 +18,6 @@ function raft(seq: number, cause: number, way: string, type: string, fields: obj
     ...fields,
   };
   return sent(seq, cause, way, 'raft.batch', { items: [{ region, message }] });
-}
-
-function timer(seq: number, cause: number, process: string, kind: string): Handled {
-  return { seq, cause, at: 10 * seq, process, timer: kind, sent: null };
 }
 
 /** The numbers of the messages that are drawn, if the only step happens while `step` is handled. */

@@ -1,46 +1,22 @@
 import { expect, test } from 'vitest';
-import type { Cause } from '../../model/cause.ts';
 import type { Cost } from '../../model/cost.ts';
-import { US_PER_MS } from '../../model/time.ts';
-import type { Ts } from '../../model/ts.ts';
+import { US_PER_MS as MS } from '../../model/time.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
-import { AgeLog } from '../figures/age-log.ts';
-import { Track } from './cause-log.ts';
 import { outagesOf, spikesOf } from './costs.ts';
+import { CALM, sampledLag } from './testing.ts';
+import type { Held, Step } from './testing.ts';
+
+const DOWN = ['cause.down', 'a'] as const;
+const PAUSED = ['cause.paused', 'b'] as const;
+const TAKEOVER = ['cause.takeover', 'a'] as const;
 
 /** Times are in ms. */
-type Held = readonly [from: number, to: number, says: CauseStatement, more?: Partial<Cause>];
-type Step = readonly [at: number, age: number];
-
-const MS = US_PER_MS;
-const [BOUND_US, STEP_US] = [4_000 * MS, 1_000 * MS];
-const DOWN = ['cause.down', 'a'] as const;
-const BIRTH: Step = [100, 100];
-/** It has the usual lag of 1.5 s from 4 s on. */
-const CALM = [1_000, 2_000, 3_000, 4_000].map((at): Step => [at, 500]);
-
 function sampled(until: number, steps: readonly Step[], ...holds: Held[]) {
-  const [track, log] = [new Track('view', 'v'), new AgeLog()];
-  for (let at = 100; at <= until; at += 100) {
-    const [previous, now] = [(at - 100) * MS, at * MS];
-    const step = [BIRTH, ...steps].find(([when]) => when === at);
-    if (step !== undefined) log.note(now, { ts: at as Ts, ageUs: step[1] * MS });
-    for (const [from, to, says, more] of holds) {
-      const cause: Cause = {
-        says,
-        who: [],
-        fault: null,
-        sinceMs: from,
-        end: 'step',
-        endsAtMs: null,
-        chain: [],
-      };
-      if (from < at && at <= to) track.note({ ...cause, ...more }, previous, now, previous);
-    }
-    track.notePeaks(log, previous, now, BOUND_US, STEP_US);
-  }
+  const { track, log } = sampledLag(until, steps, ...holds);
   return { track, spikes: (from = 0) => spikesOf(track, log, from * MS, until * MS) };
 }
+
+const outages = (...holds: Held[]) => outagesOf(sampledLag(9_000, [], ...holds).track, 0, 9_000 * MS);
 
 const named = (costs: readonly Cost[]) => costs.map(({ causes }) => causes.map(({ says }) => says.join(' ')));
 
@@ -101,4 +77,79 @@ test('an outage is the same, however much of it is shown', () => {
   const from = (ms: number) => outagesOf(track, ms * MS, 4_000 * MS);
   expect(named(from(0))).toEqual([['cause.down a']]);
   expect([from(2_700), from(3_100)]).toEqual([from(0), []]);
+});
+
+test('an outage lasts from its first cause to its last, and a pause of more than one sample ends it', () => {
+  const found = outages(
+    [1_000, 3_000, DOWN],
+    [1_500, 2_000, PAUSED],
+    [3_100, 3_500, DOWN],
+    [3_700, 4_000, DOWN],
+  );
+  expect(found.map(({ from, to }) => [from / MS, to / MS])).toEqual([
+    [1_000, 3_500],
+    [3_700, 4_000],
+  ]);
+  expect(found[0]?.causes).toMatchObject([{ says: DOWN, from: 1_000 * MS, us: 2_400 * MS }]);
+});
+
+test('a step of the recovery is named after the failure, and only if it took longer', () => {
+  const until = (ms: number) => named(outages([1_000, 2_000, DOWN], [2_000, ms, TAKEOVER]));
+  expect([until(2_900), until(3_100)]).toEqual([[['cause.down a']], [['cause.down a', 'cause.takeover a']]]);
+});
+
+test('a second failure is named if it held for a quarter of the first one’s time', () => {
+  const until = (ms: number) => named(outages([1_000, 5_000, DOWN], [5_000, ms, PAUSED]));
+  expect([until(5_900), until(6_100)]).toEqual([[['cause.down a']], [['cause.down a', 'cause.paused b']]]);
+});
+
+test('the failure that began an outage is named, however soon a later one hid it', () => {
+  expect(named(outages([1_000, 1_200, DOWN], [1_200, 5_000, PAUSED]))).toEqual([
+    ['cause.paused b', 'cause.down a'],
+  ]);
+});
+
+test.each<[CauseStatement, CauseStatement, number]>([
+  [['cause.down', 'a'], ['cause.down', 'a, b'], 1],
+  [['cause.paused', 'b'], ['cause.paused', 'a, b'], 1],
+  [['cause.down', 'a, c'], ['cause.down', 'a, b'], 2],
+  [['cause.zone-cut-off', 'az-1', 'a'], ['cause.zone-cut-off', 'az-1', 'b'], 1],
+  [['cause.link-cut', 'a', 'b'], ['cause.link-cut', 'a', 'c'], 2],
+])('a failure is left out if the main one includes it: %j beside %j', (first, main, count) => {
+  const [outage] = outages([1_000, 2_000, first, { fault: 'f' }], [2_000, 5_000, main, { fault: 'f' }]);
+  expect(outage?.causes.map(({ says }) => says)).toEqual([main, first].slice(0, count));
+});
+
+test('a spike begins with its cause, and has its highest peak beside the usual lag', () => {
+  const steps: Step[] = [...CALM, [7_000, 2_000], [7_500, 500], [8_500, 500]];
+  expect(sampled(9_000, steps, [4_500, 7_500, DOWN]).spikes()).toMatchObject([
+    {
+      from: 4_500 * MS,
+      to: 7_500 * MS - 1,
+      peak: { at: 7_000 * MS - 1, us: 3_500 * MS - 1, usualUs: 1_500 * MS },
+    },
+  ]);
+});
+
+test('a lag that is as usual in between has two spikes of the same failure', () => {
+  const steps: Step[] = [...CALM, [6_000, 500], [7_000, 500]];
+  const spikes = sampled(9_000, steps, [4_500, 6_000, DOWN], [7_500, 9_000, DOWN]).spikes();
+  expect(spikes.map(({ from }) => from / MS)).toEqual([4_500, 7_500]);
+});
+
+test('another failure begins another spike, but a step of the recovery goes on with the first', () => {
+  const then = (says: CauseStatement) =>
+    sampled(12_000, [...CALM, [7_000, 1_000]], [4_500, 6_000, DOWN], [7_000, 12_000, says]).spikes();
+  expect(named(then(PAUSED))).toEqual([['cause.down a'], ['cause.paused b']]);
+  expect(named(then(TAKEOVER))).toEqual([['cause.down a', 'cause.takeover a']]);
+  expect(then(TAKEOVER)[0]?.causes.map(({ from }) => from / MS)).toEqual([4_500, 7_000]);
+});
+
+test('a failure or a slow view makes a spike an eighth above the usual lag, and a step only twice as far above', () => {
+  // The lag is 1.5 s at 5 s, so an eighth more is reached at 5.19 s, and a quarter at 5.38 s.
+  const counts = (says: CauseStatement) =>
+    [5_100, 5_300, 5_400].map((ms) => sampled(ms, CALM, [4_500, ms, says]).spikes().length);
+  expect(counts(DOWN)).toEqual([0, 1, 1]);
+  expect(counts(['cause.view-slow', 'v', 'a'])).toEqual([0, 1, 1]);
+  expect(counts(TAKEOVER)).toEqual([0, 0, 1]);
 });

@@ -1,0 +1,159 @@
+import { describe, expect, test } from 'vitest';
+import type { GapCause } from '../../model/outcome.ts';
+import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
+import { clientActor } from '../servers/clients.ts';
+import { storeActor } from '../servers/stores.ts';
+import { readerCause, slowRequests, writeWaits } from './clients.ts';
+import type { Present } from './present.ts';
+import { amend, brief, NO_CHANGEFEED, scriptsOn, tinyScenario } from './testing.ts';
+import type { Script } from './testing.ts';
+
+const after = scriptsOn(tinyScenario(NO_CHANGEFEED), S);
+const [PUT_A, PUT_Z] = ['put key=a value=v', 'put key=z value=v'];
+const STALL = 'stall-lane process=store-1 lane=storage';
+
+describe('writes', () => {
+  const waitsIn = (at: Present) =>
+    writeWaits(at).map(({ regions, cause, refused }) => [
+      regions,
+      brief(cause),
+      ...(refused ? ['refused'] : []),
+    ]);
+  const waitsAfter = (...script: Script) => waitsIn(after(...script));
+
+  test('wait in a Region without a leader, whether or not anybody writes to it', () => {
+    expect(waitsAfter('kill process=store-3')).toEqual([]);
+    expect(waitsAfter('kill process=store-2')).toEqual([[[2], 'leader 2 > down store-2 (election)']]);
+  });
+
+  test('with the same root are one wait', () => {
+    expect(waitsAfter('kill process=store-2', 'kill process=store-3', PUT_Z, 100 * MS)).toEqual([
+      [[1, 2], 'majority 1 > down store-2, store-3 (restart)'],
+    ]);
+  });
+
+  test('that meet a stop wait as soon as distance no longer explains their time', () => {
+    expect(waitsAfter(STALL, PUT_A, PUT_Z, 40 * MS)).toEqual([]);
+    expect(waitsAfter(STALL, PUT_A, PUT_Z, 60 * MS)).toEqual([
+      [[1], 'region 1 > worker-stalled store-1 storage (heal)'],
+    ]);
+  });
+
+  test('that are only slowed wait after 250 ms, and if more than ordinary work is in the way', () => {
+    const slowed = (addMs: number, us: number, isUnserved = false) => {
+      const at = after(`slow-link from=client-1 to=store-1 addUs=${addMs}ms`);
+      const slot = { request: 1, invokedAtUs: at.world.now - us };
+      const call = { on: 'region', key: '', pd: 'pd-1', store: 'store-1', region: 1, sentAt: 0 };
+      Object.assign(clientActor(at.world.process('client-1')), {
+        busyThreads: () => [{ slot }],
+        awaited: () => [call],
+      });
+      Object.assign(at.run.watch.service, { isUnserved: () => isUnserved });
+      return writeWaits(at).length;
+    };
+    expect([
+      slowed(30, 240 * MS),
+      slowed(30, 260 * MS),
+      slowed(20, 260 * MS),
+      slowed(20, 60 * MS, true),
+    ]).toEqual([0, 1, 0, 1]);
+  });
+
+  test('of a client that is down wait only if it has work left', () => {
+    const busy = scriptsOn(
+      tinyScenario(NO_CHANGEFEED, { workload: [{ kind: 'mixed', id: 'w', threads: 1, thinkUs: '1s' }] }),
+      S,
+    );
+    expect(waitsAfter('pause process=client-1')).toEqual([]);
+    expect(waitsIn(busy('pause process=client-1'))).toEqual([[[], 'paused client-1 (resume)']]);
+  });
+
+  test('are refused while their leader is out of timestamps', () => {
+    const refusing = (isOutOfTimestamps: boolean, ...script: Script) => {
+      const at = after(...script);
+      Object.assign(at.run.watch.service, { refusals: [{ key: '', cluster: 'upstream', from: 0 }] });
+      amend(storeActor(at.world.process('store-1')), 'waits', { isOutOfTimestamps });
+      return waitsIn(at);
+    };
+    expect(refusing(false, 'kill process=pd-1')).toEqual([]);
+    expect(refusing(true, 'kill process=pd-1')).toEqual([[[1], 'pd > down pd-1 (restart)', 'refused']]);
+    expect(refusing(true)).toEqual([[[1], 'finding-pd store-1 (step)', 'refused']]);
+    expect(refusing(true, 'kill process=store-1')).toEqual([[[1], 'leader 1 > down store-1 (election)']]);
+  });
+
+  test('in a Region with a known outage wait for what hinders its leader, unless that is little', () => {
+    const inOutage = (addMs: number) => {
+      const at = after('kill process=store-3', `slow-disk process=store-2 addUs=${addMs}ms`);
+      Object.defineProperty(at.run.watch.service.outages, 'gaps', { value: [{ regions: [1], from: 0 }] });
+      return waitsIn(at);
+    };
+    expect([inOutage(20), inOutage(30)]).toEqual([
+      [],
+      [[[1], 'majority 1 > disk-slow store-2 30000 (heal-delay)']],
+    ]);
+  });
+
+  test.each<[GapCause, string]>([
+    ['switchover', 'switchover (step)'],
+    ['disaster', 'disaster (recovery)'],
+  ])('have one cause during a %s', (cause, told) => {
+    const at = after('kill process=store-1');
+    Object.defineProperty(at.run.watch.service, 'moving', { value: { cause, from: 0 } });
+    expect(waitsIn(at)).toEqual([[[], told]]);
+  });
+});
+
+describe('slow requests', () => {
+  const slowIn = (at: Present) => slowRequests(at.world.process('client-1'), at);
+
+  test('are listed oldest first', () => {
+    expect(slowIn(after(STALL, PUT_A, 'put key=b value=v', 100 * MS, 'put key=c value=v'))).toMatchObject([
+      { since: S + 2 * MS, isOfWorkload: false },
+      { since: S + 3 * MS },
+    ]);
+  });
+
+  test('are catching up if all their calls are recent, and nothing is in the way', () => {
+    const withCalls = (...agesMs: number[]) => {
+      const at = after();
+      const calls = agesMs.map((ms) => ({ on: 'pd', member: 'pd-1', sentAt: S - ms * MS }));
+      const busyThreads = () => [{ slot: { invokedAtUs: 0 } }];
+      Object.assign(clientActor(at.world.process('client-1')), { busyThreads, awaited: () => calls });
+      return slowIn(at).map(({ found }) => brief(found));
+    };
+    expect([withCalls(10, 40), withCalls(10, 60), withCalls()]).toEqual([
+      ['retrying client-1 (step)'],
+      [null],
+      [null],
+    ]);
+  });
+});
+
+describe('a reader', () => {
+  const workload = [
+    { kind: 'bank', id: 'bank', threads: 1, accounts: 2, thinkUs: '5s' },
+    { kind: 'reads', id: 'r', az: 'az-3', threads: 1, replicaRead: 'leader', thinkUs: '50ms' },
+  ];
+  const reading = scriptsOn(tinyScenario({ ...NO_CHANGEFEED, splitKeys: [] }, { workload }), S);
+  const causeAfter = (...script: Script) => {
+    const at = reading(...script);
+    return brief(readerCause(at.world.process('reader-r'), at));
+  };
+
+  test('has no cause while it is answered', () => {
+    expect(causeAfter()).toBeNull();
+  });
+
+  test('is its own cause while it is stopped', () => {
+    expect(causeAfter('pause process=reader-r')).toBe('paused reader-r (resume)');
+  });
+
+  test('names a stop at once, and a delay after 250 ms without an answer', () => {
+    const SLOW = 'slow-link from=reader-r to=store-1 addUs=1s';
+    expect(causeAfter('cut-link from=reader-r to=store-1', 170 * MS)).toBe(
+      'region 1 > link-cut reader-r store-1 (heal)',
+    );
+    expect(causeAfter(SLOW, 170 * MS)).toBeNull();
+    expect(causeAfter(SLOW, 400 * MS)).toBe('region 1 > link-slow reader-r store-1 1000000 (heal-delay)');
+  });
+});

@@ -1,0 +1,95 @@
+import { describe, expect, test } from 'vitest';
+import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
+import { pdOf } from '../servers/pd.ts';
+import { ofEtcd, ofEtcdItself, ofPd, ofPdItself, ofPdTime, ofReachingEtcd } from './pd.ts';
+import type { Present } from './present.ts';
+import { amend, brief, NO_CHANGEFEED, scriptsOn, THREE_PDS, tinyScenario } from './testing.ts';
+
+/** `pd-1` has saved a window that reaches this far beyond the present. */
+function withWindow(leftMs: number, at: Present): Present {
+  const nowMs = (at.world.now + at.world.wallOffsetUs(at.world.process('pd-1'))) / MS;
+  amend(pdOf(at.world, 'pd-1'), 'status', { savedMs: nowMs + leftMs });
+  return at;
+}
+
+describe('a single PD', () => {
+  const after = scriptsOn(tinyScenario({ recovery: { az: 'az-3', stores: 1, replicas: 1 } }), S);
+
+  test('is needed itself, but its separate etcd is not', () => {
+    expect(ofPd('store-1', 'pd-1', after('kill process=etcd-1'))).toBeNull();
+    expect(brief(ofPdItself(after('kill process=pd-1', 'kill process=etcd-1')))).toBe(
+      'pd > down pd-1 (restart)',
+    );
+    expect(brief(ofEtcdItself(after('kill process=etcd-1')))).toBe('down etcd-1 (restart)');
+  });
+
+  test('holds its time back by a wrong clock, or by its disk once the saved window is used up', () => {
+    const stalled = (leftMs: number) => brief(ofPdTime(withWindow(leftMs, after('stall-disk process=pd-1'))));
+    expect([stalled(1), stalled(0)]).toEqual([null, 'pd > disk-stalled pd-1 (heal)']);
+    expect(brief(ofPdTime(after('clock-skew process=pd-1')))).toBe('pd > clock pd-1 (heal-delay)');
+    expect(ofPdTime(after('kill process=pd-1'))).toBeNull();
+  });
+
+  test('needs its disk to start', () => {
+    const at = after('stall-disk process=pd-1', 'kill process=pd-1', 'restart process=pd-1');
+    expect(brief(ofPdItself(at))).toBe('pd > disk-stalled pd-1 (heal)');
+  });
+
+  test('of the downstream cluster does not depend on the upstream one', () => {
+    expect(ofPd('capture-a', 'r-pd-1', after('kill process=pd-1'))).toBeNull();
+    expect(brief(ofPd('capture-a', 'r-pd-1', after('kill process=r-pd-1')))).toBe(
+      'pd > down r-pd-1 (restart)',
+    );
+  });
+});
+
+describe('three members with etcd inside, led by pd-1', () => {
+  const after = scriptsOn(tinyScenario({ ...NO_CHANGEFEED, ...THREE_PDS }), S);
+
+  test.each([
+    [['kill process=pd-3'], null, null],
+    [['kill process=pd-1'], 'pd > down pd-1 (pd-election)', 'down pd-1 (pd-election)'],
+    [
+      ['partition-az az=az-1'],
+      'pd > zone-cut-off az-1 pd-1 (pd-election)',
+      'zone-cut-off az-1 pd-1 (pd-election)',
+    ],
+    [
+      ['kill process=pd-2', 'kill process=pd-3'],
+      'pd > pd-majority > down pd-2, pd-3 (restart)',
+      'pd-majority > down pd-2, pd-3 (restart)',
+    ],
+    [['kill process=pd-3', 'slow-disk process=pd-2'], null, 'disk-slow pd-2 20000 (heal-delay)'],
+  ])('PD and etcd need a leader and a majority: %j', (script, pd, etcd) => {
+    const at = after(...script);
+    expect([brief(ofPdItself(at)), brief(ofEtcdItself(at))]).toEqual([pd, etcd]);
+  });
+
+  test('a store that asks another member has to find the leader', () => {
+    expect(brief(ofPd('store-1', 'pd-2', after()))).toBe('pd > finding-pd store-1 (step)');
+    expect(brief(ofPd('store-1', 'pd-2', after('kill process=pd-2')))).toBe('pd > down pd-2 (timeout)');
+    expect(brief(ofPd('store-1', 'pd-1', after('cut-link from=store-1 to=pd-1')))).toBe(
+      'pd > link-cut store-1 pd-1 (heal)',
+    );
+  });
+
+  test('any member that reaches the leader gives access to etcd', () => {
+    const at = after('cut-link from=store-1 to=pd-1');
+    expect([ofReachingEtcd('store-1', at), ofEtcd('store-1', 'pd-2', at)]).toEqual([null, null]);
+    expect(brief(ofEtcd('store-1', 'pd-1', at))).toBe('link-cut store-1 pd-1 (timeout)');
+  });
+
+  test('without a leader of etcd, nobody’s way to it is blamed', () => {
+    const at = after('kill process=pd-1');
+    expect([ofReachingEtcd('store-1', at), brief(ofEtcd('store-1', 'pd-2', at))]).toEqual([
+      null,
+      'down pd-1 (pd-election)',
+    ]);
+  });
+
+  test('a leader that cannot save its window is replaced', () => {
+    expect(brief(ofPdTime(withWindow(0, after('stall-disk process=pd-1'))))).toBe(
+      'pd > disk-stalled pd-1 (pd-election)',
+    );
+  });
+});

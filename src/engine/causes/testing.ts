@@ -1,0 +1,96 @@
+import { assert, must } from '../../base/assert.ts';
+import type { Cause } from '../../model/cause.ts';
+import type { RegionId } from '../../model/ids.ts';
+import type { Region } from '../../model/region.ts';
+import { US_PER_MS, US_PER_S } from '../../model/time.ts';
+import { parseTimed } from '../../scenario/actions/parse-action.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { parseScenario } from '../../scenario/document/parse.ts';
+import type { Run } from '../run/run.ts';
+import { startRun } from '../run/start.ts';
+import { Present } from './present.ts';
+
+/** A small cluster on production timers, which simulates about 250 events a second while it is idle. Tests only. */
+
+/** By then the cluster has started up. */
+export const SETTLED_AT = 12 * US_PER_S;
+
+export const NO_CHANGEFEED = { captures: [], changefeeds: [] };
+export const THREE_PDS = { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] }, etcd: null };
+
+/**
+ * Store 1 leads Region 1, with the keys below `n`, and store 2 leads Region 2. Changefeed `cf` has a span for each: the first on
+ * its owner `capture-a`, the second on `capture-b`. Store n is in `az-n`, `capture-b` in `az-2`, and all else in `az-1`.
+ */
+export function tinyScenario(cluster: object = {}, more: object = {}): ScenarioDoc {
+  const parsed = parseScenario({
+    v: 1,
+    id: 'tiny',
+    cluster: {
+      splitKeys: ['n'],
+      captures: [{ az: 'az-1' }, { az: 'az-2' }],
+      changefeeds: [{ id: 'cf', spans: 2, sink: 'blackhole://' }],
+      ...cluster,
+    },
+    workload: [],
+    untilUs: '600s',
+    ...more,
+  });
+  if (!parsed.ok) throw new Error(parsed.error);
+  return parsed.value;
+}
+
+/** An action as for `--do`. A fault needs only its kind and its parameters, and gets the id `f`, followed by its time in µs. */
+export function commandAt(at: number, line: string): ScenarioCommand {
+  const isFault = /^\w+-/.test(line);
+  const parsed = parseTimed(`at=${at}us ${isFault ? `fault id=f${at} fault=` : ''}${line}`);
+  if (!parsed.ok) throw new Error(parsed.error);
+  return { at, ...parsed.value.action };
+}
+
+/** Actions, which come a millisecond apart, and times in µs that pass between them. */
+export type Script = readonly (string | number)[];
+
+/** Plays a scenario to `from` once. Each call of the result plays a script on a copy from there, and returns its last moment. */
+export function scriptsOn(scenario: ScenarioDoc, from = SETTLED_AT): (...script: Script) => Present {
+  let settled: Run | null = null;
+  return (...script) => {
+    if (settled === null) {
+      const started = startRun(scenario, false);
+      if (!started.ok) throw new Error(started.error);
+      settled = started.value;
+      settled.advance(from, Infinity);
+    }
+    let at = from;
+    const commands = script.flatMap((line) => {
+      at += typeof line === 'number' ? line : US_PER_MS;
+      return typeof line === 'number' ? [] : commandAt(at, line);
+    });
+    const run = settled.clone();
+    run.scenario = { ...scenario, commands: [...scenario.commands, ...commands] };
+    run.advance(at, Infinity);
+    assert(run.conductor.refusals.length === 0, `refused: ${JSON.stringify(run.conductor.refusals)}`);
+    return new Present(run);
+  };
+}
+
+export function regionOf(at: Present, id: RegionId): Region {
+  return must(at.regions('upstream').byId(id), `Region ${id}`).region;
+}
+
+/** Changes some fields in what a method of one object returns, such as the list of what a server awaits. */
+export function amend<K extends string, R extends object | null>(
+  object: Record<K, (...args: never[]) => R>,
+  method: K,
+  changes: Partial<NonNullable<NoInfer<R>>>,
+): void {
+  const original = object[method].bind(object);
+  object[method] = (...args) => ({ ...original(...args), ...changes });
+}
+
+/** A cause in one line, such as `leader 1 > down store-1 (election)`: its chain, its root, and what ends it. */
+export function brief(found: Pick<Cause, 'chain' | 'says' | 'end'> | null): string | null {
+  if (found === null) return null;
+  const path = [...found.chain, found.says].map((each) => each.flat(3).join(' ')).join(' > ');
+  return `${path.replaceAll(/\b(cause|via)\./g, '')} (${found.end})`;
+}

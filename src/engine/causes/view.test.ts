@@ -1,0 +1,68 @@
+import { expect, test } from 'vitest';
+import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
+import type { ViewHeld } from '../../model/words/streaming.ts';
+import type { ViewPosition } from '../streaming/index.ts';
+import { brief, scriptsOn, tinyScenario } from './testing.ts';
+import { viewCause } from './view.ts';
+
+const after = scriptsOn(tinyScenario(), S);
+
+/** The causes of a view need only processes, so those of the small cluster stand in for a streaming cluster's. */
+function viewHeldBy(last: ViewHeld | null, more: Partial<ViewPosition> = {}): ViewPosition {
+  const view: Partial<ViewPosition> = {
+    path: 'mv/v',
+    changefeed: 'cf',
+    ageUs: 300 * MS,
+    process: 'store-2',
+    servers: { meta: 'store-1', frontend: 'client-1', storage: 'etcd-1', broker: 'etcd-1' },
+    nodes: ['store-2', 'store-3'],
+    expiries: () =>
+      new Map([
+        ['store-2', 7 * S],
+        ['store-3', 8 * S],
+      ]),
+    heldBy: () => (last === null ? [] : [last]),
+    channels: () => [['store-2', 'store-2']],
+  };
+  return { ...view, ...more } as ViewPosition;
+}
+
+test('a view that is on time has no cause, and a late one has waited for its age, or for its restart', () => {
+  const at = after();
+  expect(viewCause(viewHeldBy(null), at)).toBeNull();
+  expect(viewCause(viewHeldBy(['late.next']), at)).toMatchObject({
+    chain: [['late.next']],
+    says: ['cause.view-checkpoint'],
+    sinceMs: 700,
+  });
+  expect(viewCause(viewHeldBy(['late.next'], { ageUs: null }), at)?.sinceMs).toBe(0);
+  expect(
+    viewCause(viewHeldBy(['late.restart', 'actor', 'v', 100 * MS]), at)?.sinceMs,
+  ).toBe(900);
+});
+
+test('a node that meta does not hear is dropped after a timeout, if meta runs and reaches another', () => {
+  const held = (last: ViewHeld, ...script: string[]) => viewCause(viewHeldBy(last), after(...script));
+  const [DOWN, KILL] = [['late.down', 'store-2'] as const, 'kill process=store-2'];
+  expect(held(DOWN, KILL)).toMatchObject({
+    chain: [],
+    says: ['cause.down', 'store-2'],
+    end: 'timeout',
+    endsAtMs: 7_000,
+  });
+  expect(['store-1', 'store-3'].map((other) => held(DOWN, KILL, `kill process=${other}`)?.end)).toEqual([
+    'restart',
+    'restart',
+  ]);
+  expect(brief(held(['late.paused', 'store-1'], 'pause process=store-1'))).toBe('paused store-1 (resume)');
+  expect(held(['late.next'], 'cut-link from=store-2 to=etcd-1')?.end).toBe('heal');
+});
+
+test('a view that waits for its changefeed has that one’s cause', () => {
+  const at = after('kill process=capture-a');
+  expect(brief(viewCause(viewHeldBy(['late.feed', 'cf', 9]), at))).toBe(
+    'late.feed cf 9 > changefeed cf > owner > down capture-a (lease)',
+  );
+  at.run.conductor.lost = true;
+  expect(viewCause(viewHeldBy(['late.feed', 'cf', 9]), at)?.says).toEqual(['cause.disaster']);
+});

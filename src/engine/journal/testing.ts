@@ -1,0 +1,72 @@
+import type { Cause } from '../../model/cause.ts';
+import { US_PER_MS } from '../../model/time.ts';
+import type { SimTime } from '../../model/time.ts';
+import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
+import type { Ts } from '../../model/ts.ts';
+import type { CauseStatement } from '../../model/words/causes.ts';
+import type { Message as RaftMessage } from '../../raft/index.ts';
+import type { Delivery } from '../../sim/item.ts';
+import { StoreActor } from '../../systems/tikv/index.ts';
+import { AgeLog } from '../figures/age-log.ts';
+import { Track } from './cause-log.ts';
+
+/** Hand-made records, messages and lags. Tests only. */
+
+/** An event with only the fields that a test is about. */
+export type PartialEvent = { [K in TraceKind]: { readonly kind: K } & Partial<EventOf<K>> }[TraceKind];
+
+/** The record's number is its time, unless `more` has another. */
+export function recordOf(at: SimTime, event: PartialEvent, more: Partial<TraceRecord> = {}): TraceRecord {
+  return { n: at, at, by: '', item: 0, cause: 0, event: event as TraceEvent, ...more };
+}
+
+/** A Raft message of term 1 that carries nothing but `fields`. */
+export function raftOf(type: RaftMessage['type'], fields: object = {}): RaftMessage {
+  const empty = { term: 1, index: 0, commit: 0, entries: [], snapshot: null, reject: false };
+  return { type, ...empty, ...fields } as unknown as RaftMessage;
+}
+
+/** Batch `seq` is sent at `seq` × 10 µs along a way such as `store-1>store-2`, and takes 5 µs. */
+export function batchOf(
+  seq: number,
+  way: string,
+  ...parts: (readonly [region: number, message: RaftMessage])[]
+): Delivery {
+  const [from, to] = way.split('>');
+  const message = { kind: 'raft.batch', items: parts.map(([region, raft]) => ({ region, message: raft })) };
+  return { seq, from, to, sentAt: 10 * seq, dueAt: 10 * seq + 5, message } as unknown as Delivery;
+}
+
+/** The process of a store that has nothing but these methods. */
+export function storeWith(methods: object): { readonly actor: StoreActor } {
+  return { actor: Object.assign(Object.create(StoreActor.prototype) as StoreActor, methods) };
+}
+
+export function causeSince(sinceMs: number, says: CauseStatement, more: Partial<Cause> = {}): Cause {
+  return { says, who: [], fault: null, sinceMs, end: 'step', endsAtMs: null, chain: [], ...more };
+}
+
+/** A cause that every sample finds, from and to a time in ms. */
+export type Held = readonly [from: number, to: number, says: CauseStatement, more?: Partial<Cause>];
+/** A step of the checkpoint, and its age after it, in ms. */
+export type Step = readonly [at: number, age: number];
+
+const [BOUND_US, STEP_US] = [4_000 * US_PER_MS, 1_000 * US_PER_MS];
+const BIRTH: Step = [100, 100];
+
+/** With these steps, a lag peaks at 1.5 s every second. That is known as the usual lag from 3 s on. */
+export const CALM = [1_000, 2_000, 3_000, 4_000].map((at): Step => [at, 500]);
+
+/** A lag that is sampled every 100 ms up to `untilMs`. In a healthy cluster it steps every second, and stays below 4 s. */
+export function sampledLag(untilMs: number, steps: readonly Step[], ...holds: Held[]) {
+  const [track, log] = [new Track('view', 'v'), new AgeLog()];
+  for (let at = 100; at <= untilMs; at += 100) {
+    const [previous, now] = [(at - 100) * US_PER_MS, at * US_PER_MS];
+    const step = [BIRTH, ...steps].find(([when]) => when === at);
+    if (step !== undefined) log.note(now, { ts: at as Ts, ageUs: step[1] * US_PER_MS });
+    for (const [from, to, says, more] of holds)
+      if (from < at && at <= to) track.note(causeSince(from, says, more), previous, now, previous);
+    track.notePeaks(log, previous, now, BOUND_US, STEP_US);
+  }
+  return { track, log };
+}

@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+import { US_PER_MS as MS } from '../../model/time.ts';
+import { CALM, sampledLag } from '../journal/testing.ts';
+import type { Held, Step } from '../journal/testing.ts';
+import { lagRows } from './lag.ts';
+
+const DOWN = ['cause.down', 'a'] as const;
+const SCAN = ['cause.scan', 'b', 2] as const;
+
+/** The rows of a wait from 5 s to 10 s, each with its bars in ms. With the steps `CALM`, 1.5 s of it are usual. */
+function rowsOf(holds: readonly Held[], steps: readonly Step[] = CALM) {
+  return lagRows(sampledLag(10_000, steps, ...holds).track, 10_000 * MS, 5_000 * MS).map(
+    ({ cause, bars }) =>
+      `${cause?.says[0] ?? 'usual'} ${bars.map(({ from, to }) => `${from / MS}-${to / MS}`).join(' ')}`,
+  );
+}
+
+test('if something was always in the way, the usual lag takes the earliest time', () => {
+  expect(rowsOf([[4_500, 10_000, DOWN]])).toEqual(['usual 5000-6500', 'cause.down 6500-10000']);
+});
+
+test('the usual lag takes idle time first, then ordinary work, so a failure keeps its whole time', () => {
+  expect(
+    rowsOf([
+      [5_000, 7_000, DOWN],
+      [7_000, 9_500, ['cause.next-round', 'b']],
+    ]),
+  ).toEqual(['usual 7000-8000 9500-10000', 'cause.down 5000-7000', 'cause.next-round 8000-9500']);
+});
+
+test('adjacent bars of a row are one bar', () => {
+  expect(rowsOf([[5_500, 10_000, DOWN]])).toEqual(['usual 5000-6500', 'cause.down 6500-10000']);
+});
+
+test('a cause that comes back has one row, in the order of the first bars', () => {
+  expect(
+    rowsOf([
+      [6_500, 7_000, SCAN],
+      [7_000, 9_000, DOWN],
+      [9_000, 10_000, SCAN],
+    ]),
+  ).toEqual(['usual 5000-6500', 'cause.scan 6500-7000 9000-10000', 'cause.down 7000-9000']);
+});
+
+test('a cause lasts until the next one, unless a sample between them found none', () => {
+  const withNextAt = (ms: number) =>
+    rowsOf([
+      [6_500, 8_000, DOWN],
+      [ms, 10_000, SCAN],
+    ])[1];
+  expect([withNextAt(8_100), withNextAt(8_500)]).toEqual(['cause.down 6500-8100', 'cause.down 6500-8000']);
+});
+
+test('idle time beyond the usual lag is unexplained from two samples on', () => {
+  expect(rowsOf([[6_600, 10_000, DOWN]])).toEqual(['usual 5000-6600', 'cause.down 6600-10000']);
+  expect(rowsOf([[6_700, 10_000, DOWN]])).toEqual([
+    'usual 5000-6500',
+    'cause.unknown 6500-6700',
+    'cause.down 6700-10000',
+  ]);
+});
+
+test('while the usual lag is not known, the idle time stands in for it', () => {
+  expect(rowsOf([[5_500, 10_000, DOWN]], [])).toEqual(['usual 5000-5500', 'cause.down 5500-10000']);
+});
+
+test('only the row of a failure is marked as one', () => {
+  const { track } = sampledLag(10_000, CALM, [6_500, 8_000, DOWN], [8_000, 10_000, SCAN]);
+  expect(lagRows(track, 10_000 * MS, 5_000 * MS).map(({ isFailure }) => isFailure)).toEqual([
+    false,
+    true,
+    false,
+  ]);
+});
