@@ -51,13 +51,10 @@ export class WriteFollower {
   private choose({ at, event }: TraceRecord): void {
     if (at <= this.from) return;
     if (event.kind === 'client.invoked' && event.op === 'put') this.puts.set(event.request, event.key);
-    if (event.kind !== 'raw.stamped' || event.region !== this.region || !this.puts.has(event.request)) return;
+    if (event.kind !== 'raw.stamped' || event.region !== this.region) return;
+    const key = this.puts.get(event.request);
+    if (key === undefined) return;
     this.request = event.request;
-    this.steps = new WriteSteps(
-      event,
-      at,
-      this.puts.get(event.request) ?? '',
-      firstChangefeedOf(this.branch.run),
-    );
+    this.steps = new WriteSteps(event, at, key, firstChangefeedOf(this.branch.run));
   }
 }

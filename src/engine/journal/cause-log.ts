@@ -1,3 +1,4 @@
+import { must } from '../../base/assert.ts';
 import { lastAtOrBelow } from '../../base/bisect.ts';
 import { haveSameRoot, isDeadEnd, needsAction, rootsOf } from '../../model/cause.ts';
 import type { Cause } from '../../model/cause.ts';
@@ -96,7 +97,7 @@ export class Track {
     if (!this.knowsUsual(at)) return duePeak !== null && duePeak.at <= at ? duePeak.us : this.boundUs;
     const count = lastAtOrBelow(this.calmPeaks, (peak) => peak.at <= at) + 1;
     const newest = this.calmPeaks.slice(Math.max(0, count - USUAL_PEAKS.most), count);
-    return newest.map(({ us }) => us).sort((a, b) => a - b)[(newest.length - 1) >> 1] ?? 0;
+    return must(newest.sort((a, b) => a.us - b.us)[(newest.length - 1) >> 1], 'calm peak').us;
   }
 
   /** The holds that touch a stretch of time, cut to it. */

@@ -1,3 +1,4 @@
+import { must } from '../../base/assert.ts';
 import { haveSameRoot, rootsOf } from '../../model/cause.ts';
 import type { Cost, CostCause, Peak } from '../../model/cost.ts';
 import type { LagPoint } from '../../model/journal.ts';
@@ -130,7 +131,11 @@ function causesAt(track: Track, { at, us: lagUs }: LagPoint): CostCause[] {
 function isCovered(first: Hold, holds: readonly Hold[]): boolean {
   const end = holds.findLastIndex((hold) => haveSameRoot(hold, first));
   const before = holds[holds.indexOf(first) - 1];
-  if (before !== undefined && before.blocksUntil > (holds[end]?.to ?? 0) && !isAmong(before, first))
+  if (
+    before !== undefined &&
+    before.blocksUntil > must(holds[end], 'last hold').to &&
+    !isAmong(before, first)
+  )
     return first.isFailure;
   return holds.slice(end + 1).some(({ blocksSince }) => blocksSince < first.from);
 }

@@ -1,3 +1,4 @@
+import { must } from '../../base/assert.ts';
 import type { WriteRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
@@ -130,7 +131,7 @@ export class WriteLog {
     this.entries.push(entry);
     this.open.set(request, entry);
     if (this.entries.length < KEPT_MAX * 1.25) return;
-    const keptFrom = this.entries.at(-KEPT_MAX)?.at ?? 0;
+    const keptFrom = must(this.entries.at(-KEPT_MAX), 'oldest kept write').at;
     this.entries = this.entries.filter((each) => each.at >= keptFrom || each.until === null);
     this.keptFrom = keptFrom;
   }

@@ -75,8 +75,11 @@ function piecesOf(track: Track, from: SimTime, to: SimTime): Piece[] {
 
 function joined(stretches: readonly Stretch[]): Stretch[] {
   const bars: Stretch[] = [];
-  for (const { from, to } of stretches.toSorted(byStart))
-    bars.push({ from: bars.at(-1)?.to === from ? (bars.pop()?.from ?? from) : from, to });
+  for (const { from, to } of stretches.toSorted(byStart)) {
+    const last = bars.at(-1);
+    if (last?.to === from) bars[bars.length - 1] = { ...last, to };
+    else bars.push({ from, to });
+  }
   return bars;
 }
 
