@@ -44,6 +44,16 @@ test.each([
   expect(log.between(30, Infinity)).toMatchObject([row]);
 });
 
+test('a write that is stamped again had its earlier timestamp until then', () => {
+  const log = threeWrites();
+  const later = composeTs(9, 0);
+  log.note(recordOf(85, { kind: 'raw.stamped', request: 3, ts: TS }));
+  log.note(recordOf(95, { kind: 'raw.stamped', request: 3, ts: later }));
+  expect([90, 99].map((to) => log.between(80, to)[0]?.ts)).toEqual([TS, later]);
+  log.truncate(placeAt(90));
+  expect(log.between(80, 99)).toMatchObject([{ ts: TS }]);
+});
+
 test('after going back, only a write that was under way can end anew', () => {
   const log = threeWrites();
   log.truncate(placeAt(60));

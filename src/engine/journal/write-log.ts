@@ -3,6 +3,7 @@ import type { WriteRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { TS_ZERO } from '../../model/ts.ts';
+import type { Ts } from '../../model/ts.ts';
 import type { WriteEvent } from '../outcome/service.ts';
 import type { WriteEnding } from '../../model/request.ts';
 
@@ -12,11 +13,11 @@ const KEPT_MAX = 20_000;
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
 /** Each change remembers its record or its write event, so that a new future can take it back. */
-interface Entry extends Mutable<Omit<WriteRow, 'retries' | 'outcome' | 'isAborted'>> {
+interface Entry extends Mutable<Omit<WriteRow, 'ts' | 'retries' | 'outcome' | 'isAborted'>> {
   outcome: WriteEnding | null;
   readonly first: WriteEvent['n'];
   last: WriteEvent['n'];
-  stamp: Mark | null;
+  stamp: Stamp | null;
   retries: readonly Mark[];
 }
 
@@ -29,6 +30,12 @@ export interface Place {
 interface Mark {
   readonly n: TraceRecord['n'];
   readonly at: SimTime;
+}
+
+/** A write gets a new timestamp with each attempt that reaches a leader. */
+interface Stamp extends Mark {
+  readonly ts: Ts;
+  readonly earlier: Stamp | null;
 }
 
 const NO_RETRIES: readonly Mark[] = [];
@@ -55,9 +62,7 @@ export class WriteLog {
       case 'raw.stamped':
       case 'txn.commit-proposed': {
         const entry = this.open.get(event.request);
-        if (entry === undefined) return;
-        entry.ts = event.ts;
-        entry.stamp = { n, at };
+        if (entry !== undefined) entry.stamp = { n, at, ts: event.ts, earlier: entry.stamp };
         return;
       }
       case 'client.retried': {
@@ -76,7 +81,7 @@ export class WriteLog {
     this.open.clear();
     for (const entry of this.entries) {
       if (entry.last >= writes) Object.assign(entry, { until: null, outcome: null, last: -1 });
-      if (entry.stamp !== null && entry.stamp.n >= records) entry.stamp = null;
+      while (entry.stamp !== null && entry.stamp.n >= records) entry.stamp = entry.stamp.earlier;
       if (entry.retries.length > 0) entry.retries = entry.retries.filter(({ n }) => n < records);
       if (entry.until === null) this.open.set(entry.request, entry);
     }
@@ -95,7 +100,7 @@ export class WriteLog {
   /** The writes that were under way at some moment from `from` to `to`, as they stood at `to`. */
   between(from: SimTime, to: SimTime): WriteRow[] {
     const rows: WriteRow[] = [];
-    for (const { request, at, op, key, ts, stamp, until, outcome, retries } of this.entries) {
+    for (const { request, at, op, key, stamp, until, outcome, retries } of this.entries) {
       if (at > to) break;
       if (until !== null && until < from) continue;
       const isOver = until !== null && until <= to;
@@ -105,7 +110,7 @@ export class WriteLog {
         at,
         op,
         key,
-        ts: stamp !== null && stamp.at <= to ? ts : TS_ZERO,
+        ts: tsAt(stamp, to),
         until: isOver ? until : null,
         ...(ending === 'aborted' ? { outcome: 'failed', isAborted: true } : { outcome: ending }),
         retries: retries.length === 0 ? 0 : retries.filter((retry) => retry.at <= to).length,
@@ -120,7 +125,6 @@ export class WriteLog {
       at,
       op,
       key,
-      ts: TS_ZERO,
       until: null,
       outcome: null,
       first: n,
@@ -144,4 +148,10 @@ export class WriteLog {
     entry.last = n;
     this.open.delete(request);
   }
+}
+
+function tsAt(newest: Stamp | null, at: SimTime): Ts {
+  let stamp = newest;
+  while (stamp !== null && stamp.at > at) stamp = stamp.earlier;
+  return stamp?.ts ?? TS_ZERO;
 }
