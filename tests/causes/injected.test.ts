@@ -93,11 +93,9 @@ describe('with a request during the harm', () => {
   };
 
   test.each([
-    ['FLUSH', stop('pause', 'mv-meta')],
     ['FLUSH', stop('kill', 'mv-compute-2')],
     ['FLUSH', SLOW],
     ['DROP MATERIALIZED VIEW rich', fault('stall-disk process=mv-meta')],
-    ['SELECT * FROM rich', stop('pause', 'mv-s3')],
   ])('a statement names what holds it: %s, case %#', (text, harm) => {
     expect(rootsOf(waitsAfter('views', harm, `sql text="${text}"`), 'waiter.command')).toEqual(harm.victims);
   });

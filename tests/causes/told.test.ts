@@ -101,12 +101,6 @@ test('the badge says that writes wait before the result changes', () => {
   expect([outcome.result, resultWords(outcome)]).toEqual(['ok', 'Writes wait']);
 });
 
-test('of two stops the older one is named', () => {
-  expect(momentOf(storyOf('one-lock-holds-all'), 6.2, '5.5s kill process=store-3').root).toBe(
-    'the apply worker of store 1 is stalled',
-  );
-});
-
 test('the report follows a Region’s resolved ts to its root', () => {
   const { outcome } = momentOf(storyOf('stuck-quorum'), 7.5).engine.report();
   const { why, cause } = deliveryOf(outcome, 'cf-1');

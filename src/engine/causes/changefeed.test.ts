@@ -161,6 +161,16 @@ describe('its owner', () => {
     ]);
   });
 
+  test('names the span with the oldest checkpoint, of several that wait alike', () => {
+    const spans = [2, 1, 3].map((ms) => ({ span: `s${ms}`, holders: [], checkpoint: composeTs(ms, 0) }));
+    expect(
+      ofChangefeed(
+        'cf',
+        withOwner(() => ({ spans })),
+      )?.chain,
+    ).toEqual([['via.span', 's1', null]]);
+  });
+
   test('waits for a schema change downstream', () => {
     const awaited = [{ on: 'target', server: 'kafka-1', error: null, retryAt: null }] as const;
     const ddl = { verb: 'DROP', table: 't', since: 0, isPostponed: false, awaited };

@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { GapCause } from '../../model/outcome.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
+import type { Failure } from '../../model/words/clients.ts';
+import { readerActor } from '../reads/readers.ts';
 import { clientActor } from '../servers/clients.ts';
 import { storeActor } from '../servers/stores.ts';
 import { readerCause, slowRequests, writeWaits } from './clients.ts';
@@ -142,6 +144,20 @@ describe('a reader', () => {
 
   test('has no cause while it is answered', () => {
     expect(causeAfter()).toBeNull();
+  });
+
+  test.each<[Failure, string]>([
+    [['failure.no-timestamp'], 'pd > down pd-1 (restart)'],
+    [['failure.no-replica'], 'read-fails failure.no-replica (retry)'],
+  ])('whose reads fail at once names the failure, or PD if it needs that: %j', (trouble, cause) => {
+    const at = reading('kill process=pd-1');
+    const process = at.world.process('reader-r');
+    Object.defineProperties(readerActor(process), {
+      busyThreads: { value: () => [] },
+      recent: { value: { ended: [{ trouble }] } },
+      tally: { value: { silentSinceUs: 0 } },
+    });
+    expect(brief(readerCause(process, at))).toBe(cause);
   });
 
   test('is its own cause while it is stopped', () => {

@@ -103,7 +103,7 @@ describe('a round of the leader', () => {
         primary: encodeRawKey('k'),
         startTs: composeTs(NOW / MS - ms, 0),
       };
-      const at = waiting({ lock });
+      const at = waiting({ lock: { ...lock, sinceUs: NOW - ms * MS } });
       Object.assign(storeActor(at.world.process('store-1')), { ledLock: () => ({ region: 1, lock }) });
       return ofResolvedTs('store-1', regionOf(at, 1), at)?.says[0];
     };

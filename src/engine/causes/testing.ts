@@ -6,6 +6,8 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { parseTimed } from '../../scenario/actions/parse-action.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
 import { parseScenario } from '../../scenario/document/parse.ts';
+import { createCore } from '../core.ts';
+import type { EngineCore } from '../core.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 import { Present } from './present.ts';
@@ -72,6 +74,14 @@ export function scriptsOn(scenario: ScenarioDoc, from = SETTLED_AT): (...script:
     assert(run.conductor.refusals.length === 0, `refused: ${JSON.stringify(run.conductor.refusals)}`);
     return new Present(run);
   };
+}
+
+/** An engine with history, played on to `until`. */
+export function coreAt(scenario: ScenarioDoc, until: number): EngineCore {
+  const built = createCore(scenario, { history: true });
+  if (!built.ok) throw new Error(built.error);
+  built.value.advance(until);
+  return built.value;
 }
 
 export function regionOf(at: Present, id: RegionId): Region {

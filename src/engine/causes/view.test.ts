@@ -36,9 +36,7 @@ test('a view that is on time has no cause, and a late one has waited for its age
     sinceMs: 700,
   });
   expect(viewCause(viewHeldBy(['late.next'], { ageUs: null }), at)?.sinceMs).toBe(0);
-  expect(
-    viewCause(viewHeldBy(['late.restart', 'actor', 'v', 100 * MS]), at)?.sinceMs,
-  ).toBe(900);
+  expect(viewCause(viewHeldBy(['late.restart', 'actor', 'v', 100 * MS]), at)?.sinceMs).toBe(900);
 });
 
 test('a node that meta does not hear is dropped after a timeout, if meta runs and reaches another', () => {

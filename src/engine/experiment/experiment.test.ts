@@ -3,8 +3,7 @@ import { must } from '../../base/assert.ts';
 import { OBSERVED_US } from '../../model/experiment.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { commandAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
-import { engineAt } from '../testing.ts';
+import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
 
 const AT = 500 * MS;
 const IDLE = tinyScenario(NO_CHANGEFEED);
@@ -15,7 +14,7 @@ const LOADED = tinyScenario(NO_CHANGEFEED, {
 /** Of the commands from `AT` on. A line comes at that moment. */
 function opened(scenario: ScenarioDoc, script: readonly (string | ScenarioCommand)[], horizonUs = 2 * S) {
   const commands = script.map((each) => (typeof each === 'string' ? commandAt(AT, each) : each));
-  const engine = engineAt({ ...scenario, commands }, AT);
+  const engine = coreAt({ ...scenario, commands }, AT);
   expect(engine.refusals).toEqual([]);
   const own = commands.flatMap(({ at }, i) => (at >= AT ? i : []));
   return { engine, experiment: engine.experiment({ commands: own, horizonUs }) };
@@ -133,7 +132,7 @@ test.each([
   ['mergeRegion region=1', ['a', 'z']],
 ])('only the writes of the Regions that a command names have twins: %s', (line, keys) => {
   const puts = ['a', 'z'].map((key, i) => commandAt(AT + (i + 1) * 200 * MS, `put key=${key} value=v`));
-  const engine = engineAt({ ...IDLE, commands: [commandAt(AT, line), ...puts] }, AT);
+  const engine = coreAt({ ...IDLE, commands: [commandAt(AT, line), ...puts] }, AT);
   const experiment = engine.experiment({ commands: [0], horizonUs: 2 * S });
   while (!experiment.advance(AT + S, Infinity));
   const { twins, retries } = experiment.view(Infinity).pair;
@@ -142,10 +141,7 @@ test.each([
 
 test('a test write is followed to its answer, and compared with its twin', () => {
   const write = commandAt(AT + 2 * MS, 'put key=a value=test-of-region-1');
-  const engine = engineAt(
-    { ...IDLE, commands: [commandAt(AT, 'transferLeader region=1 store=3'), write] },
-    AT,
-  );
+  const engine = coreAt({ ...IDLE, commands: [commandAt(AT, 'transferLeader region=1 store=3'), write] }, AT);
   const experiment = engine.experiment({ commands: [0], horizonUs: 500 * MS });
   while (!experiment.advance(Infinity, Infinity));
   const { testWrite, pair, records } = experiment.view(Infinity);
@@ -155,7 +151,7 @@ test('a test write is followed to its answer, and compared with its twin', () =>
 });
 
 test('a delayed Raft message is watched until it arrives, or something makes up for it', () => {
-  const engine = engineAt({ ...IDLE, commands: [commandAt(AT, 'put key=a value=v')] }, AT);
+  const engine = coreAt({ ...IDLE, commands: [commandAt(AT, 'put key=a value=v')] }, AT);
   const append = () => engine.frame().flights.find(({ label }) => label === 'append');
   while (append() === undefined) engine.step('event');
   const { id, from, to } = must(append(), 'append');

@@ -1,11 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import { composeTs } from '../../model/ts.ts';
-import { commandAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
+import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
 import { recordOf } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
 import type { Run } from '../run/run.ts';
-import { engineAt } from '../testing.ts';
 import { CommandWatcher } from './follow-command.ts';
 
 describe('a put of the key k at 10 µs', () => {
@@ -64,7 +63,7 @@ describe('a copy that runs ahead', () => {
   const write = { at: 200 * MS, op: 'put', key: 'a' } as const;
   function followerOf(...script: string[]) {
     const commands = [...script, 'put key=a value=v'].map((line) => commandAt(write.at, line));
-    return engineAt({ ...tinyScenario(NO_CHANGEFEED), commands, untilUs: S }, 0).followCommand(write);
+    return coreAt({ ...tinyScenario(NO_CHANGEFEED), commands, untilUs: S }, 0).followCommand(write);
   }
 
   test('advances in slices, and no further once the write has ended', () => {

@@ -16,8 +16,7 @@ const times = (count: number, ...events: PartialEvent[]) =>
 const [ELECTION, COMMAND] = [{ kind: 'raft.role-changed' }, { kind: 'command.applied' }] as const;
 
 test('it keeps the steps of protocols and the visitor’s answers, but neither the load nor a test write’s answer', () => {
-  const answer = (value: string) =>
-    ({ kind: 'client.answered', typed: ['typed.put', 'k', value] }) as PartialEvent;
+  const answer = (value: string) => ({ kind: 'client.answered', typed: `put k ${value}` }) as const;
   expect(kept(ELECTION, { kind: 'client.acked' }, answer('test-of-1'), answer('mine'))).toEqual([
     ELECTION,
     answer('mine'),

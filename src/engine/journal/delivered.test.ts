@@ -47,9 +47,11 @@ test('it lists the newest 400, and beyond them only the favourite Region, out of
 });
 
 test('a message is found by its batch, Region and label, also while it is in flight', () => {
-  const delivered = deliveredOf(batchOf(1, WAY, [4, raftOf('MsgApp')], [2, raftOf('MsgVote')], [2, APPEND]));
+  const delivered = deliveredOf(
+    batchOf(1, WAY, [4, raftOf('MsgApp')], [2, raftOf('MsgVote')], [2, APPEND], [2, raftOf('MsgApp')]),
+  );
   const contentOf = (seq: number, region = 2) => delivered.contentOf({ seq, region, label: 'append' }, WORLD);
-  expect(contentOf(1)).toEqual({ term: 6, index: 11, entries: 2, commit: 10, reject: false, others: 2 });
+  expect(contentOf(1)).toEqual({ term: 6, index: 11, entries: 2, commit: 10, reject: false, others: 3 });
   expect(contentOf(99)).toMatchObject({ index: 50, others: 0 });
   expect([contentOf(2), contentOf(1, 6)]).toEqual([null, null]);
   delivered.clear();

@@ -3,10 +3,9 @@ import type { WriteEnding } from '../../model/request.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import type { Ts } from '../../model/ts.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
-import { commandAt, NO_CHANGEFEED, scriptsOn, tinyScenario } from '../causes/testing.ts';
+import { commandAt, coreAt, NO_CHANGEFEED, scriptsOn, tinyScenario } from '../causes/testing.ts';
 import { AgeLog } from '../figures/age-log.ts';
 import { Meter } from '../figures/meter.ts';
-import { engineAt } from '../testing.ts';
 import { Journal } from './journal.ts';
 import { recordOf } from './testing.ts';
 
@@ -132,7 +131,7 @@ test('the worst lag is the highest peak of any changefeed or view, or of the one
 test('a run’s samples give writes their outage, and a changefeed its spike, from the moment of the failure', () => {
   const AT = 3_030 * MS;
   const commands = ['store-1', 'store-2'].map((process) => commandAt(AT, `kill process=${process}`));
-  const engine = engineAt({ ...withTimers(tinyScenario(), 'watchable'), commands }, 5 * S);
+  const engine = coreAt({ ...withTimers(tinyScenario(), 'watchable'), commands }, 5 * S);
   const causes = [{ says: ['cause.down', 'store-1, store-2'], isFailure: true }];
   expect(engine.journal(0, 5 * S).costs.toSorted((a, b) => a.id.length - b.id.length)).toMatchObject([
     { of: 'writes', from: AT, to: 5 * S, peak: null, causes },

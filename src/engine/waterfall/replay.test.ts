@@ -3,8 +3,7 @@ import { must } from '../../base/assert.ts';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import { durationOf } from '../../model/waterfall.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { commandAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
-import { createCore } from '../core.ts';
+import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
 import { WriteReplay } from './replay.ts';
 
 const AT = 300 * MS;
@@ -13,10 +12,7 @@ const PUT = 'put key=a value=v';
 /** The replay of the first write from `AT` on. The lines of the script have their times in ms. */
 function replayOf(script: readonly (readonly [number, string])[], more: Partial<ScenarioDoc> = {}) {
   const commands = script.map(([ms, line]) => commandAt(ms * MS, line));
-  const built = createCore({ ...tinyScenario(NO_CHANGEFEED), commands, ...more }, { history: true });
-  if (!built.ok) throw new Error(built.error);
-  const core = built.value;
-  core.advance(S);
+  const core = coreAt({ ...tinyScenario(NO_CHANGEFEED), commands, ...more }, S);
   const write = must(
     core.journal(AT, S).writes.find(({ at }) => at >= AT),
     'write',
