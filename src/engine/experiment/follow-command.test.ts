@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import { composeTs } from '../../model/ts.ts';
 import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
-import { recordOf } from '../journal/testing.ts';
+import { recordOf, stub } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
 import type { Run } from '../run/run.ts';
 import { CommandWatcher } from './follow-command.ts';
@@ -17,7 +17,7 @@ describe('a put of the key k at 10 µs', () => {
   /** After events at `from`, and at each microsecond after it. */
   function followed(events: readonly PartialEvent[], changefeeds = ['cf'], from = 10) {
     const run = { world: { now: 99 }, conductor: { askedAt: new Map(changefeeds.map((id) => [id, 0])) } };
-    const watcher = new CommandWatcher(run as unknown as Run, { at: 10, op: 'put', key: 'k' });
+    const watcher = new CommandWatcher(stub<Run>(run), { at: 10, op: 'put', key: 'k' });
     for (const [i, event] of events.entries()) watcher.note(recordOf(from + i, event));
     return watcher.followed;
   }

@@ -13,11 +13,7 @@ const [HEARTBEAT, VOTE, GRANT] = [raftOf('MsgHeartbeat'), raftOf('MsgVote'), raf
 /** A world at 62 µs, with one message in flight. */
 function worldWith(flight: Delivery, leader = ''): World {
   const process = (id: string) => storeWith({ replica: () => ({ isLeader: id === leader }) });
-  return {
-    now: 62,
-    flight: (seq: number) => (seq === flight.seq ? flight : null),
-    process,
-  } as unknown as World;
+  return { now: 62, process, flight: (seq) => (seq === flight.seq ? flight : null) } as World;
 }
 
 /** Watches message 5, from store 1 to store 2 in Region 2, while these batches arrive. */

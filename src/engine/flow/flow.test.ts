@@ -1,18 +1,22 @@
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import type { FlowSpec } from '../../model/flow.ts';
-import { recordOf } from '../journal/testing.ts';
+import { recordOf, stub } from '../journal/testing.ts';
 import { flowOf, recordedUntil } from './flow.ts';
 import type { Handled, Recording } from './recorder.ts';
 import { sent, timer } from './testing.ts';
 
 const ACTION = { do: 'pause', process: 'store-3' } as const;
-const PROCESSES = ['store-1', 'store-2', 'store-3', 'pd-1', 'pd-2', 'capture-a'].map((id) => ({
-  id,
-  kind: id.split('-')[0],
-  cluster: 'upstream',
-  health: 'up',
-}));
+const PROCESSES = (
+  [
+    ['store', 'store-1'],
+    ['store', 'store-2'],
+    ['store', 'store-3'],
+    ['pd', 'pd-1'],
+    ['pd', 'pd-2'],
+    ['capture', 'capture-a'],
+  ] as const
+).map(([kind, id]) => ({ id, kind, cluster: 'upstream', health: 'up' }) as const);
 
 /** The flow of a command at 10 µs. Its one step happens while the last item is handled, and records like it in the items `like`. */
 function flowUpTo(items: readonly Handled[], like: readonly Handled[] = [], later: readonly Handled[] = []) {
@@ -20,10 +24,10 @@ function flowUpTo(items: readonly Handled[], like: readonly Handled[] = [], late
   const records = [...like, last].map(({ at, seq, cause, process }) =>
     recordOf(at, { kind: 'capture.registered' }, { by: process, item: seq, cause }),
   );
-  const before = { stores: [], regions: [], captures: [], processes: PROCESSES };
-  const recording = { before, processes: PROCESSES, items: [...like, ...items, ...later], records };
+  const before = stub<Recording['before']>({ stores: [], regions: [], captures: [], processes: PROCESSES });
+  const recording = { before, processes: before.processes, items: [...like, ...items, ...later], records };
   const steps = [{ at: 10 }, { at: last.at, record: last.at }];
-  return flowOf({ action: ACTION, from: 10, steps }, recording as unknown as Recording);
+  return flowOf({ action: ACTION, from: 10, steps }, recording);
 }
 
 /** Messages from `seq` 1 on, each of which causes the next. */

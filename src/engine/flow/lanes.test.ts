@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { recordOf } from '../journal/testing.ts';
+import { recordOf, stub } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
 import { laneIdOf, rankOf, rolesOf } from './lanes.ts';
 import type { Recording } from './recorder.ts';
@@ -35,11 +35,11 @@ test('PD comes before stores and captures, and the downstream cluster last', () 
 });
 
 describe('the roles of a process from 10 to 50 µs', () => {
-  const before = {
+  const before = stub<Recording['before']>({
     stores: [2, 1].map((id) => ({ id, process: `store-${id}` })),
     processes: [
       { id: 'capture-b', health: 'paused' },
-      ...['store-1', 'capture-a'].map((id) => ({ id, health: 'up' })),
+      ...['store-1', 'capture-a'].map((id) => ({ id, health: 'up' as const })),
     ],
     regions: [
       { id: 2, leader: 1 },
@@ -50,11 +50,11 @@ describe('the roles of a process from 10 to 50 µs', () => {
       { process: 'capture-a', owner: true },
       { process: 'capture-b', owner: false },
     ],
-  };
+  });
   type Happened = readonly [at: number, event: PartialEvent, by?: string];
   function roles(process: string, events: readonly Happened[] = [], subject = SUBJECT) {
     const records = events.map(([at, event, by = process]) => recordOf(at, event, { by }));
-    return rolesOf(process, { before, records } as unknown as Recording, subject, [10, 50], ({ at }) => ({
+    return rolesOf(process, { before, records, processes: [], items: [] }, subject, [10, 50], ({ at }) => ({
       at,
       timer: '',
     }));

@@ -10,8 +10,8 @@ const IN_FLIGHT = batchOf(99, WAY, [2, raftOf('MsgApp', { index: 40, snapshot: {
 /** Its stores turn no message away. */
 const WORLD = {
   flight: (seq: number) => (seq === IN_FLIGHT.seq ? IN_FLIGHT : null),
-  process: () => storeWith({ turnsAway: () => false }),
-} as unknown as World;
+  process: (id: string) => storeWith({ id, turnsAway: () => false }),
+} as World;
 
 function deliveredOf(...batches: Delivery[]): Delivered {
   const delivered = new Delivered();

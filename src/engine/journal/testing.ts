@@ -6,11 +6,19 @@ import type { Ts } from '../../model/ts.ts';
 import type { CauseStatement } from '../../model/words/causes.ts';
 import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { Delivery } from '../../sim/item.ts';
+import type { Process } from '../../sim/process.ts';
 import { StoreActor } from '../../systems/tikv/index.ts';
 import { AgeLog } from '../figures/age-log.ts';
 import { Track } from './cause-log.ts';
 
 /** Hand-made records, messages and lags. Tests only. */
+
+type Stub<T> = { readonly [K in keyof T]?: Stub<T[K]> };
+
+/** A value with only the fields that the code under test reads. Their names and types are still checked. */
+export function stub<T>(fields: Stub<NoInfer<T>>): T {
+  return fields as T;
+}
 
 /** An event with only the fields that a test is about. */
 export type PartialEvent = { [K in TraceKind]: { readonly kind: K } & Partial<EventOf<K>> }[TraceKind];
@@ -23,7 +31,7 @@ export function recordOf(at: SimTime, event: PartialEvent, more: Partial<TraceRe
 /** A Raft message of term 1 that carries nothing but `fields`. */
 export function raftOf(type: RaftMessage['type'], fields: object = {}): RaftMessage {
   const empty = { term: 1, index: 0, commit: 0, entries: [], snapshot: null, reject: false };
-  return { type, ...empty, ...fields } as unknown as RaftMessage;
+  return stub<RaftMessage>({ type, ...empty, ...fields });
 }
 
 /** Batch `seq` is sent at `seq` × 10 µs along a way such as `store-1>store-2`, and takes 5 µs. */
@@ -32,14 +40,15 @@ export function batchOf(
   way: string,
   ...parts: (readonly [region: number, message: RaftMessage])[]
 ): Delivery {
-  const [from, to] = way.split('>');
+  const [from = '', to = ''] = way.split('>');
   const message = { kind: 'raft.batch', items: parts.map(([region, raft]) => ({ region, message: raft })) };
-  return { seq, from, to, sentAt: 10 * seq, dueAt: 10 * seq + 5, message } as unknown as Delivery;
+  return stub<Delivery>({ seq, from, to, sentAt: 10 * seq, dueAt: 10 * seq + 5, message });
 }
 
 /** The process of a store that has nothing but these methods. */
-export function storeWith(methods: object): { readonly actor: StoreActor } {
-  return { actor: Object.assign(Object.create(StoreActor.prototype) as StoreActor, methods) };
+export function storeWith(methods: object): Process {
+  const actor: Process['actor'] = Object.assign(Object.create(StoreActor.prototype) as StoreActor, methods);
+  return { actor } as Process;
 }
 
 export function causeSince(sinceMs: number, says: CauseStatement, more: Partial<Cause> = {}): Cause {
