@@ -7,11 +7,13 @@ import { CONCERNS } from './concerns.ts';
 import { historyOf } from './history/index.ts';
 import { findNeeds } from './needs.ts';
 import { checksOf, originOf } from './origin.ts';
-import { findStep, recordHarm, within, type Work } from './search.ts';
+import { retrialsOf } from './retrials.ts';
+import { findStep, recordHarm } from './search.ts';
 import { witnessesOf } from './witnesses.ts';
+import { within, type Work } from './work.ts';
 
 export { findRule, judgeRule } from './rule.ts';
-export type { Work } from './search.ts';
+export type { Work } from './work.ts';
 
 export interface Failure {
   /** A run without the rule. */
@@ -32,7 +34,8 @@ export function* findFork({ scenario, rule, harm, violations }: Failure): Work<F
   const past = pastOf(whole.broken.records, origin);
   const evidence = witnessesOf(origin.says).flatMap((witness) => witness(past));
   const witnessed = schemaCommandsOf(evidence, past, scenario.commands);
-  const { kept, isProved } = yield* within([0.5, 1], findNeeds(scenario, origin, witnessed));
+  const needed = findNeeds(scenario, origin, witnessed, retrialsOf(scenario, origin));
+  const { kept, isProved } = yield* within([0.5, 1], needed);
   const records = withoutNeedless(whole.broken.records, scenario.commands, kept);
   const found = { ...whole, broken: { items: whole.broken.items, leases: whole.broken.leases, records } };
   const drawn = cardsOf(found, choose(found, origin, CONCERNS[rule ?? ''] ?? {}, isProved));

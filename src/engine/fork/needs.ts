@@ -4,12 +4,10 @@ import { GRACE_US } from '../../model/fork.ts';
 import type { Harm } from '../../model/fork.ts';
 import { inOrder } from '../../scenario/document/commands.ts';
 import { isContinuation } from '../../scenario/document/continuation.ts';
-import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
-import { isSameFailure } from './same-failure.ts';
-import { play, type Work } from './search.ts';
-import { Trial } from './trial.ts';
+import type { ScenarioDoc } from '../../scenario/document/document.ts';
+import type { Retrial } from './retrials.ts';
+import type { Work } from './work.ts';
 
-const KEYFRAMES_MAX = 24;
 const NO_PRINT = { steps: 0, digits: [] };
 
 export interface Needs {
@@ -23,7 +21,12 @@ export interface Needs {
  * Finds the commands that a harm needs. The hunt's shrinker chooses which to leave out, and trials tell it whether the same failure still
  * comes. The cards show what the commands at the places `witnessed` did, so a failure without one of those is another.
  */
-export function* findNeeds(scenario: ScenarioDoc, harm: Harm, witnessed: readonly number[]): Work<Needs> {
+export function* findNeeds(
+  scenario: ScenarioDoc,
+  harm: Harm,
+  witnessed: readonly number[],
+  retry: Retrial,
+): Work<Needs> {
   const { at, check, says } = harm;
   const places = scenario.commands.flatMap((each, i) => (each.at <= at && !isContinuation(each) ? i : []));
   const ends = endsOf(scenario.commands).filter((_, i) => places.includes(i));
@@ -36,14 +39,12 @@ export function* findNeeds(scenario: ScenarioDoc, harm: Harm, witnessed: readonl
         ? each
         : { ...each, at: Math.max(each.at, at + GRACE_US + 1) },
     );
-  const isHarm = (found: Harm) => isSameFailure(found, harm, scenario.commands);
   const finding = { check, says, words: '', at, seenAt: at };
   const commands = scenario.commands.filter((_, i) => places.includes(i));
   const shrinker = new Shrinker(
     { scenario: { ...scenario, commands }, finding, print: NO_PRINT },
     { goal: { on: 'violation' }, control: null },
   );
-  const keyframes = new Map<string, Trial>();
   let left = 1;
   for (const jobs of shrinker.dropCommands())
     for (const [i, job] of jobs.entries()) {
@@ -52,41 +53,9 @@ export function* findNeeds(scenario: ScenarioDoc, harm: Harm, witnessed: readonl
       const isAlike = scenario.commands.every(
         (each, place) => !witnessed.includes(place) || whole.commands.includes(each),
       );
-      const { fails, events } = isAlike
-        ? yield* tryOut(whole, harm, isHarm, keyframes, 1 - left)
-        : { fails: false, events: 0 };
+      const { fails, events } = isAlike ? yield* retry(whole, 1 - left) : { fails: false, events: 0 };
       const answer = { scenario: job.scenario, finding: fails ? finding : null, control: null };
       if (!shrinker.hear({ ...answer, print: NO_PRINT, events, refused: [] }, i)) break;
     }
   return { kept: shrinker.best.kept.flatMap((i) => places[i] ?? []), isProved: !shrinker.isExhausted };
-}
-
-/** Runs with the same first commands are the same up to the next one, so each goes on from a keyframe of an earlier one. */
-function* tryOut(
-  scenario: ScenarioDoc,
-  harm: Harm,
-  isHarm: (found: Harm) => boolean,
-  keyframes: Map<string, Trial>,
-  share: number,
-) {
-  const until = harm.at + GRACE_US;
-  const moments = [...new Set(scenario.commands.flatMap(({ at }) => (at > 0 && at <= until ? at - 1 : [])))];
-  const keyAt = (moment: number) => keyOf(scenario.commands, moment);
-  const known = [...keyframes].filter(([key, { run }]) => key === keyAt(run.world.now));
-  const [newest] = known.map(([, each]) => each).sort((a, b) => b.run.world.now - a.run.world.now);
-  const trial = newest?.withCommandsOf(scenario) ?? Trial.of(scenario, '', false, harm);
-  const { world } = trial.run;
-  const before = world.handled;
-  const fails = () => trial.violations.some(isHarm);
-  for (const moment of moments.filter((each) => each > world.now)) {
-    yield* play(trial, moment, fails, share);
-    if (world.now === moment && !fails() && keyframes.size < KEYFRAMES_MAX)
-      keyframes.set(keyAt(moment), trial.fork(Infinity));
-  }
-  yield* play(trial, until, fails, share);
-  return { fails: fails(), events: world.handled - before };
-}
-
-function keyOf(commands: readonly ScenarioCommand[], moment: number): string {
-  return JSON.stringify([moment, commands.filter(({ at }) => at <= moment)]);
 }

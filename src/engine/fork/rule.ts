@@ -1,9 +1,11 @@
 import { GRACE_US } from '../../model/fork.ts';
 import type { Harm, RuleVerdict } from '../../model/fork.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
-import { GUARDED_RULES, holds, withRule } from '../../scenario/rules/index.ts';
-import { play, type Work } from './search.ts';
+import { withRule } from '../../scenario/rules/index.ts';
+import { candidateRules, neededTogether } from './candidates.ts';
+import { play } from './search.ts';
 import { Trial } from './trial.ts';
+import type { Work } from './work.ts';
 
 /** Each candidate is a whole run. */
 const CANDIDATES_MAX = 12;
@@ -13,14 +15,7 @@ export function* findRule(scenario: ScenarioDoc): Work<RuleVerdict> {
   const harms = yield* firstHarms(scenario);
   const [first] = harms;
   if (first === undefined) return { first: null, rule: null, remaining: [], tried: [], untried: 0 };
-  // Any rule changes the timing, and may avoid a race by chance. So those that this check guards go first, and among equals
-  // those that were switched off go before those that are off by default.
-  const guards = (id: string) =>
-    GUARDED_RULES.some((rule) => rule.id === id && rule.guards.includes(first.check));
-  const isSwitched = (id: string) => scenario.rules.off.includes(id);
-  const off = GUARDED_RULES.flatMap(({ id }) => (holds(scenario.rules, id) ? [] : id)).sort(
-    (a, b) => Number(guards(b)) - Number(guards(a)) || Number(isSwitched(b)) - Number(isSwitched(a)),
-  );
+  const off = candidateRules(scenario.rules, first.check);
   const tried = off.slice(0, CANDIDATES_MAX);
   const untried = off.length - tried.length;
   const hasIt = (found: readonly Harm[]) =>
@@ -40,20 +35,6 @@ export function* findRule(scenario: ScenarioDoc): Work<RuleVerdict> {
     return !hasIt(yield* firstViolations(trial, hasIt, tried.length / (tried.length + 1)));
   });
   return { ...harmed, rule: null, remaining: [], tried, untried, together };
-}
-
-/** The rules that prevent a harm together, of `rules` that each fail to do so alone. Empty if it comes with all of them, too. */
-export function* neededTogether(
-  rules: readonly string[],
-  prevents: (rules: readonly string[]) => Work<boolean>,
-): Work<readonly string[]> {
-  if (rules.length < 2 || !(yield* prevents(rules))) return [];
-  let needed = rules;
-  for (const id of rules.toReversed()) {
-    const others = needed.filter((each) => each !== id);
-    if (others.length > 1 && (yield* prevents(others))) needed = others;
-  }
-  return needed;
 }
 
 /** What still breaks in a run once it has a rule. */

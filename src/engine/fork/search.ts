@@ -5,11 +5,9 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isOfLeases } from './history/states.ts';
 import { Recording, type Consultation } from './recording.ts';
 import { Trial } from './trial.ts';
+import { lastThat, type Work } from './work.ts';
 import { GRACE_US } from '../../model/fork.ts';
 import type { Fork, Harm } from '../../model/fork.ts';
-
-/** Work that is done in portions. Between two it yields a rough share of the whole. */
-export type Work<Result> = Generator<number, Result, void>;
 
 export interface Found {
   /** The run without the rule, up to the harm. */
@@ -23,15 +21,6 @@ export interface Found {
 
 const PORTION_ITEMS = 256;
 const KEYFRAMES = 12;
-
-/** Work whose share lies within a range of a larger one's. */
-export function* within<Result>([from, to]: readonly [number, number], work: Work<Result>): Work<Result> {
-  for (;;) {
-    const next = work.next();
-    if (next.done === true) return next.value;
-    yield from + (to - from) * next.value;
-  }
-}
 
 /** Plays a trial up to a moment, or until `isDone`. A server may assert what a rule that is off ensures, which ends the trial. */
 export function* play(trial: Trial, until: SimTime, isDone: () => boolean, share: number): Work<void> {
@@ -139,14 +128,3 @@ export function* findStep(
 const isOfStore = ({ by }: Consultation, store: StoreId) => by.endsWith(`store-${store}`);
 
 const endingOf = ({ isClean }: Trial) => (isClean ? 'clean' : 'spared');
-
-/** The index of an element that passes while the next does not, or −1. It gallops back from the end, near which the step mostly is. */
-function* lastThat<T>(all: readonly T[], passes: (each: T) => Work<boolean>): Work<number> {
-  let [passing, failing] = [-1, all.length];
-  for (let stride = 1; failing - passing > 1; stride *= 4) {
-    const index = passing < 0 ? Math.max(0, failing - stride) : (passing + failing) >> 1;
-    if (yield* passes(all[index] as T)) passing = index;
-    else failing = index;
-  }
-  return passing;
-}

@@ -1,0 +1,29 @@
+import type { RuleSet } from '../../model/config.ts';
+import { GUARDED_RULES, holds } from '../../scenario/rules/index.ts';
+import type { Work } from './work.ts';
+
+/**
+ * Returns the rules that are off, likeliest cause of a violation of `check` first. Any rule changes the timing, and may avoid a race
+ * by chance. So the rules that this check guards go first, and among equals those that were switched off precede those that are off by default.
+ */
+export function candidateRules(rules: RuleSet, check: string): string[] {
+  const rank = ({ id, guards }: (typeof GUARDED_RULES)[number]) =>
+    (guards.includes(check) ? 0 : 2) + (rules.off.includes(id) ? 0 : 1);
+  return GUARDED_RULES.filter(({ id }) => !holds(rules, id))
+    .sort((a, b) => rank(a) - rank(b))
+    .map(({ id }) => id);
+}
+
+/** The rules that prevent a harm together, of `rules` that each fail to do so alone. Empty if it comes with all of them, too. */
+export function* neededTogether(
+  rules: readonly string[],
+  prevents: (rules: readonly string[]) => Work<boolean>,
+): Work<readonly string[]> {
+  if (rules.length < 2 || !(yield* prevents(rules))) return [];
+  let needed = rules;
+  for (const id of rules.toReversed()) {
+    const others = needed.filter((each) => each !== id);
+    if (others.length > 1 && (yield* prevents(others))) needed = others;
+  }
+  return needed;
+}

@@ -1,0 +1,45 @@
+import { GRACE_US } from '../../model/fork.ts';
+import type { Harm } from '../../model/fork.ts';
+import type { ScenarioCommand, ScenarioDoc } from '../../scenario/document/document.ts';
+import { isSameFailure } from './same-failure.ts';
+import { play } from './search.ts';
+import { Trial } from './trial.ts';
+import type { Work } from './work.ts';
+
+const KEYFRAMES_MAX = 24;
+
+/** Runs a document with fewer commands, and returns whether the same failure occurs and how many events that took. It yields `share`. */
+export type Retrial = (
+  scenario: ScenarioDoc,
+  share: number,
+) => Work<{ readonly fails: boolean; readonly events: number }>;
+
+/** Returns the retrials for one violation. Runs that share their first commands agree up to the next one, so each continues from a keyframe of an earlier run. */
+export function retrialsOf({ commands }: ScenarioDoc, harm: Harm): Retrial {
+  const keyframes = new Map<string, Trial>();
+  const isHarm = (found: Harm) => isSameFailure(found, harm, commands);
+  return function* (scenario, share) {
+    const until = harm.at + GRACE_US;
+    const moments = [
+      ...new Set(scenario.commands.flatMap(({ at }) => (at > 0 && at <= until ? at - 1 : []))),
+    ];
+    const keyAt = (moment: number) => keyOf(scenario.commands, moment);
+    const known = [...keyframes].filter(([key, { run }]) => key === keyAt(run.world.now));
+    const [newest] = known.map(([, each]) => each).sort((a, b) => b.run.world.now - a.run.world.now);
+    const trial = newest?.withCommandsOf(scenario) ?? Trial.of(scenario, '', false, harm);
+    const { world } = trial.run;
+    const before = world.handled;
+    const fails = () => trial.violations.some(isHarm);
+    for (const moment of moments.filter((each) => each > world.now)) {
+      yield* play(trial, moment, fails, share);
+      if (world.now === moment && !fails() && keyframes.size < KEYFRAMES_MAX)
+        keyframes.set(keyAt(moment), trial.fork(Infinity));
+    }
+    yield* play(trial, until, fails, share);
+    return { fails: fails(), events: world.handled - before };
+  };
+}
+
+function keyOf(commands: readonly ScenarioCommand[], moment: number): string {
+  return JSON.stringify([moment, commands.filter(({ at }) => at <= moment)]);
+}
