@@ -10,6 +10,7 @@ const QUICK = [
   // These run no cluster, or a small one for a moment.
   'src/engine/analysis/{delta-lists,heat,series,write-tracker}.test.ts',
   'src/engine/{causes,experiment,flow,journal,waterfall}/*.test.ts',
+  'src/engine/fork/**/*.test.ts',
   'src/engine/figures/range.test.ts',
   'src/engine/history/{kept-records,packed-states,thinning}.test.ts',
   'src/engine/{export/safe-path,frames/inspect-rows,recovery/losses,run/progress,servers/build,servers/layout}.test.ts',

@@ -41,11 +41,4 @@ describe('"Now break it"', () => {
       value: { receipt: { told: { label: 'firstSum' }, holds: false } },
     });
   });
-
-  test('says so when what was done to the run leaves nothing to break', async () => {
-    const rule = must(ruleById('R-FLUSH-LEADER'), 'the rule');
-    const scenario = must(libraryDoc(rule.story), 'the story');
-    const both = await runBoth(startEngine, rule, { ...scenario, commands: [] });
-    expect(both).toEqual({ ok: true, value: null });
-  });
 });

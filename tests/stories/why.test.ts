@@ -106,17 +106,6 @@ test('an unsafe recovery is told by the writes that it loses, and lost disks are
   expect(await runBoth(busy, null, scenario)).toMatchObject({ value: { damage: both.damage } });
 });
 
-test('a subscription to another Region gets no card', async () => {
-  const scenario = own(
-    storyOf('first-light', { commands: [], untilUs: 9_000_000 }),
-    ['R-EPOCH-EVENT'],
-    ['3s splitRegion region=1'],
-  );
-  const { rule, lines } = await why(scenario);
-  expect(rule).toBe('R-EPOCH-EVENT');
-  expect(lines.join('\n')).not.toMatch(/subscribes to Region [2-6]/);
-}, 120_000);
-
 test('where several stores lack a rule, the step is that of the store in the harm', async () => {
   const scenario = own(storyOf('first-light', { commands: [], untilUs: 2_000_000 }), ['R-FLUSH-LEADER']);
   const { fork, lines } = await why(scenario);
@@ -131,10 +120,6 @@ test('where several stores lack a rule, the step is that of the store in the har
 test('a violation without a headline of its own names its guarantee', async () => {
   const { lines } = await why(own(storyOf('hot-region', { untilUs: 2_000_000 }), ['R-LOCK-BEFORE-TS']));
   expect(lines[0]).toMatch(/^Without the rule, this no longer holds: [A-Z]\w* .{12,}\.$/);
-});
-
-test('an unbroken run has nothing to explain', async () => {
-  expect(await runBoth(startEngine, null, storyOf('one-write'))).toEqual({ ok: true, value: null });
 });
 
 const QUICK = [

@@ -1,44 +1,71 @@
-import { expect, test } from 'vitest';
-import type { Harm } from '../../model/fork.ts';
-import { composeTs } from '../../model/ts.ts';
-import type { ViolationStatement } from '../../model/words/violations/index.ts';
-import type { ScenarioCommand } from '../../scenario/document/document.ts';
-import { neededTogether } from './rule.ts';
-import { isSameFailure } from './same-failure.ts';
+import { describe, expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { withRule } from '../../scenario/rules/index.ts';
+import { findFork, findRule, judgeRule } from './index.ts';
+import { finish } from './testing.ts';
 
-const harm = (says: ViolationStatement): Harm => ({ at: 0, check: '', says });
+/** The searches run a cluster, so these tests use one of the smallest stories: two writes around a leader transfer, and a read. */
+const RULE = 'R-FLUSH-LEADER';
+const STORY = must(libraryDoc('h1-transfer-without-flush'), 'the story');
+const withFlush = (isOn: boolean) => ({ ...STORY, rules: withRule(STORY.rules, RULE, isOn) });
+const BROKEN = withFlush(false);
 
-test('the loss of another schema change is another failure', () => {
-  const lost = (verb: string, ms: number) =>
-    harm(['ddl-complete.lost', 'cf-1', composeTs(ms + 1, 0), verb, 'bank.journal', composeTs(ms, 0)]);
-  expect(isSameFailure(lost('ADD COLUMN', 7), lost('ADD COLUMN', 5), [])).toBe(true);
-  expect(isSameFailure(lost('DROP COLUMN', 5), lost('ADD COLUMN', 5), [])).toBe(false);
-});
+/** The first violation of each check, with a rule that does not help. */
+const violations = finish(judgeRule(BROKEN, 'R-PREVOTE')).result.remaining;
+const harm = must(
+  violations.find(({ check }) => check === 'causality'),
+  'a violation',
+);
 
-test('a failure keeps its kind and the key of a command, but not the key of a workload', () => {
-  const commands: ScenarioCommand[] = [{ at: 0, do: 'get', key: 'a' }];
-  const read = (key: string) => harm(['linearizability.read', key, 'client-1', null, 0]);
-  expect(isSameFailure(read('b'), read('a'), commands)).toBe(false);
-  expect(isSameFailure(read('b'), read('c'), commands)).toBe(true);
-  expect(isSameFailure(harm(['linearizability.swapped', 'a', null, 0]), read('a'), commands)).toBe(false);
-});
-
-test.each([
-  [
-    ['A', 'C'],
-    ['A', 'C'],
-  ],
-  [
-    ['B', 'C', 'D'],
-    ['B', 'C', 'D'],
-  ],
-  [['A', 'E'], []],
-])('of four rules, a harm that only %j prevent together names %j', (needed, named) => {
-  const search = neededTogether(['A', 'B', 'C', 'D'], function* (rules) {
-    yield 0;
-    return needed.every((id) => rules.includes(id));
+describe('the search for a rule', () => {
+  test('finds the one that was switched off at its first try', () => {
+    expect(finish(findRule(BROKEN)).result).toMatchObject({
+      first: violations[0],
+      rule: RULE,
+      tried: [RULE],
+      remaining: [],
+      untried: 0,
+    });
   });
-  let next = search.next();
-  while (next.done !== true) next = search.next();
-  expect(next.value).toEqual(named);
+
+  test('finds nothing in a run that holds', () => {
+    expect(finish(findRule(withFlush(true))).result).toMatchObject({ first: null, rule: null, tried: [] });
+  });
+
+  test('lists each check once that still fails with a given rule', () => {
+    const checks = violations.map(({ check }) => check);
+    expect(checks.length).toBeGreaterThan(1);
+    expect(checks).toEqual([...new Set(checks)]);
+  });
+});
+
+describe('a fork', () => {
+  const search = (rule: string | null) => finish(findFork({ scenario: BROKEN, rule, harm, violations }));
+
+  test('has its step on the new leader, between the two writes, and ends clean with the rule', () => {
+    const { result, progress } = search(RULE);
+    const steps = result.cards.filter(({ isStep }) => isStep);
+    const writes = result.cards.filter(({ events }) => events.some(({ kind }) => kind === 'raw.proposed'));
+    expect(steps.map(({ process }) => process)).toEqual([writes[1]?.process]);
+    expect(steps[0]?.at).toBeGreaterThan(must(writes[0], 'the first write').at);
+    expect(writes[1]?.messages.at(-1)?.to).toBe(writes[1]?.process);
+    expect(result).toMatchObject({
+      ending: 'clean',
+      instead: [{ events: [{ kind: 'ts.flushed' }] }],
+      needs: { isProved: true },
+    });
+    const needed = result.needs.all.map((i) => BROKEN.commands[i]?.do);
+    expect(needed.filter((kind) => kind !== 'fault')).toEqual(['put', 'transferLeader', 'put']);
+    expect([0, ...progress, 1]).toEqual([0, ...progress, 1].sort((a, b) => a - b));
+  });
+
+  test.each([null, 'R-PREVOTE', 'R-LOCK-BEFORE-TS'])(
+    'has no step for %s, which does not prevent the violation',
+    (rule) => {
+      const { cards, ending } = search(rule).result;
+      expect([cards.some(({ isStep }) => isStep), ending]).toEqual([false, 'harmed']);
+      expect(cards.length).toBeGreaterThan(1);
+    },
+  );
 });

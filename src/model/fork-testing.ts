@@ -1,0 +1,65 @@
+import { must } from '../base/assert.ts';
+import type { Card, CardEvent, Harm, SentMessage } from './fork.ts';
+import { US_PER_MS } from './time.ts';
+import type { TraceEvent, TraceRecord } from './trace.ts';
+import type { ViolationStatement } from './words/violations/index.ts';
+
+/** Hand-written traces, cards and messages. All times are given in ms. Tests only. */
+
+export const ms = (time: number): number => time * US_PER_MS;
+
+/** Parses `KIND FIELD=VALUE…` into an event that has only those fields. A value is JSON, or else a string. */
+export function eventOf(text: string): TraceEvent {
+  const [kind, ...fields] = must(text.match(/("[^"]*"|\S)+/g), 'an event');
+  const entries = fields.map((field) => {
+    const [name = '', value = ''] = field.split('=');
+    return [name, /^([\d["]|null$)/.test(value) ? (JSON.parse(value) as unknown) : value] as const;
+  });
+  return { kind, ...Object.fromEntries(entries) } as TraceEvent;
+}
+
+interface CardRecord extends TraceRecord {
+  readonly event: CardEvent;
+}
+
+export interface Trace {
+  readonly records: readonly CardRecord[];
+  /** One card for each marked record. */
+  readonly cards: readonly Card[];
+}
+
+/**
+ * Parses lines of `[MARK] TIME[#ITEM] PROCESS KIND FIELD=VALUE…`. The mark `*` puts a record on a card, and `!` on the card of the
+ * rule's step. The process `-` is the simulator itself. By default, a record's queue item is its line number, from 1.
+ */
+export function traceOf(text: string): Trace {
+  const cards: Card[] = [];
+  const lines = text.split('\n').filter((line) => line.trim() !== '');
+  const records = lines.map((line, n): CardRecord => {
+    const [, mark, time, item = n + 1, process = '', rest = ''] = must(
+      /^\s*([*!])?\s*([\d.]+)(?:#(\d+))?\s+(\S+)\s+(.*)$/.exec(line),
+      `a record in "${line}"`,
+    );
+    const [by, event] = [process === '-' ? '' : process, eventOf(rest) as CardEvent];
+    if (mark !== undefined) cards.push(cardOf(Number(time), by, { events: [event], isStep: mark === '!' }));
+    return { n, at: ms(Number(time)), by, item: Number(item), cause: 0, event };
+  });
+  return { records, cards };
+}
+
+export function cardOf(time: number, process: string, more: Partial<Card> = {}): Card {
+  const plain = { events: [], isStep: false, healedAt: null, appliedAt: null, messages: [] };
+  return { at: ms(time), process, ...plain, ...more };
+}
+
+/** A violation whose statement has only the leading parameters that a test needs. */
+export function violationOf(time: number, id: ViolationStatement[0], ...parameters: unknown[]): Harm {
+  const says: readonly unknown[] = [id, ...parameters];
+  return { at: ms(time), check: id.slice(0, id.indexOf('.')), says: says as ViolationStatement };
+}
+
+/** `way` is like `store-1>store-2`. */
+export function messageOf(kind: string, way: string, sent: number, arrived: number): SentMessage {
+  const [from = '', to = ''] = way.split('>');
+  return { kind, from, to, sentAt: ms(sent), at: ms(arrived) };
+}

@@ -1,0 +1,75 @@
+import { must } from '../../base/assert.ts';
+import { ms, violationOf } from '../../model/fork-testing.ts';
+import type { Card, Fork } from '../../model/fork.ts';
+import type { ScenarioCommand } from '../../scenario/document/document.ts';
+import { libraryDoc } from '../../scenario/library/index.ts';
+import { GUARDED_RULES } from '../../scenario/rules/index.ts';
+import type { ToldBar, ToldHistory, ToldMark } from './fork/history/tell-history.ts';
+import type { Both } from './run-both.ts';
+
+/** Hand-made explanations. All times are given in ms. Tests only. */
+
+const STALE_READ = violationOf(1000, 'linearizability.read', 'a', 'client-1', 'old', 0);
+
+export function forkWith(cards: readonly Card[], more: Partial<Fork> = {}): Fork {
+  const needs = { all: [], commands: [], isProved: true };
+  return {
+    cards,
+    arrows: [],
+    needs,
+    history: null,
+    origin: STALE_READ,
+    instead: [],
+    ending: 'clean',
+    ...more,
+  };
+}
+
+export function bothWith(more: Partial<Both> = {}, commands: readonly ScenarioCommand[] = []): Both {
+  return {
+    scenario: { ...must(libraryDoc('one-write'), 'the story'), commands },
+    rule: must(
+      GUARDED_RULES.find(({ id }) => id === 'R-FLUSH-LEADER'),
+      'the rule',
+    ),
+    searched: { tried: [], untried: 0 },
+    damage: STALE_READ,
+    guarantee: '',
+    violations: [],
+    crashes: [],
+    lostWrites: 0,
+    receipt: null,
+    receiptAt: ms(2000),
+    halves: null,
+    ...more,
+  };
+}
+
+export function barOf(lane: string, from: number, to: number | null, more: Partial<ToldBar> = {}): ToldBar {
+  return {
+    lane,
+    from: ms(from),
+    to: to === null ? null : ms(to),
+    look: 'role',
+    label: '',
+    places: [],
+    ...more,
+  };
+}
+
+/** Steps at 100, 200 and 300 ms on the lanes `store-1`, `store-2` and `store-1`, and the violation at the last of them. */
+export function historyWith(more: Partial<ToldHistory> = {}): ToldHistory {
+  const lanes = ['store-1', 'store-2'].map((id) => ({ id, name: id }));
+  const moments = [0, 1, 2].map((card) => ({
+    at: ms(100 * (card + 1)),
+    process: `store-${1 + (card % 2)}`,
+    isStep: card === 1,
+  }));
+  return { lanes, moments, end: ms(300), bars: [], marks: [], flights: [], overlaps: [], saved: [], ...more };
+}
+
+/** The mark of one of those steps. */
+export function markOf(card: number, more: Partial<ToldMark> = {}): ToldMark {
+  const { at, process } = must(historyWith().moments[card], 'a step');
+  return { lane: process, at, card, look: 'event', label: '', bar: null, ...more };
+}
