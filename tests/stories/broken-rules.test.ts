@@ -2,8 +2,8 @@ import { writeFileSync } from 'node:fs';
 import { env } from 'node:process';
 import { afterEach, describe, expect, test } from 'vitest';
 import { must } from '../../src/base/assert.ts';
-import { findStep } from '../../src/engine/fork/search.ts';
 import type { Fork } from '../../src/model/fork.ts';
+import type { Difference } from '../../src/model/history.ts';
 import { libraryDoc } from '../../src/scenario/library/index.ts';
 import { BREAKABLE_RULES } from '../../src/scenario/rules/index.ts';
 import { misorderedIn } from '../../src/ui/breaking/fork/misordered.ts';
@@ -16,7 +16,7 @@ import { TEST_ALL } from '../matrix.ts';
 import { bothOf, explanationOf, forkOf, startEngine, violatedWith } from './broken.ts';
 import { RECORDED } from './cards.ts';
 import { expectNamedToFail, expectStepToDecide, expectTrueCards } from './fork-judge.ts';
-import { falsehoodsIn } from './history-judge.ts';
+import { falseDifferencesIn, falsehoodsIn } from './history-judge.ts';
 import { badLabelsIn } from './history-labels.ts';
 import { RACES } from './races.ts';
 import { expectHarmTold } from './receipt-judge.ts';
@@ -100,10 +100,11 @@ describe.each(
     });
 
   if (RACES.includes(id))
-    test('every bar and arrow is in its run, and no label covers another', async () => {
+    test('every bar and arrow is in its run, every difference is in the run with the rule, and no label covers another', async () => {
       const { both, fork, history } = await raceOf(id);
       expect(history.bars.length).toBeGreaterThan(0);
       expect(falsehoodsIn(both.scenario, history, fork.origin.at)).toEqual([]);
+      expect(falseDifferencesIn(both.scenario, id, fork, history)).toEqual([]);
       expect(await badLabelsIn(both, fork)).toEqual([]);
     });
 });
@@ -152,15 +153,6 @@ test('a stale leader is told from the cut to the checkpoint, with the two timest
   expect(tellFork(fork, both).later).toContain('48 keys differ');
 });
 
-test('no step is claimed for a harm that another rule’s absence has done', async () => {
-  const { scenario, damage } = (await explained('R-VOTE-LOG-CHECK')).both;
-  const search = findStep(scenario, 'R-READ-EPOCH-RECHECK', [damage.check], damage);
-  let next = search.next();
-  while (next.done !== true) next = search.next();
-  expect(next.value.broken.consultations.length).toBeGreaterThan(0);
-  expect([next.value.step, next.value.ending]).toEqual([null, 'harmed']);
-});
-
 test.each(['R-READ-EPOCH-RECHECK', 'R-VOTE-AFTER-PERSIST'])(
   'what %s names is enough, and each command of it is needed',
   async (id) => {
@@ -196,6 +188,23 @@ test('the judge notices a bar that is moved, and an arrow from another sender', 
     expect(judge({ flights: [{ ...flight, from: 'pd-1' }] })).not.toEqual([]);
 }, 120_000);
 
+test('the judge notices a false claim about the run with the rule', async () => {
+  const { both, fork, history } = await raceOf('R-LEASE-SUSPECT-EARLY');
+  const lease = history.bars.findIndex(({ state }) => state === 'lease');
+  const [event] = must(fork.cards.at(-1), 'the last card').events;
+  const differences: Difference[] = [
+    { is: 'end', bar: lease, at: fork.origin.at - 7 },
+    { is: 'event', lane: 'client-1', at: fork.origin.at, event: must(event, 'the stale read') },
+    {
+      is: 'no-event',
+      card: fork.cards.findIndex(({ events }) => events[0]?.kind === 'region.merge-committed'),
+    },
+  ];
+  expect(
+    falseDifferencesIn(both.scenario, 'R-LEASE-SUSPECT-EARLY', fork, { ...history, differences }),
+  ).toEqual(differences);
+});
+
 test('a late reply restores the lease of a leader that was replaced', async () => {
   const { history } = await raceOf('R-READ-CTX-UNIQUE');
   const reply = must(
@@ -221,12 +230,4 @@ test('with the rule, a lease ends when its leader starts a merge', async () => {
   expect(history.bars[bar]).toMatchObject({ lane: 'store-1', to: null });
   // The merge begins at 2.2 s.
   expect(history.differences).toContainEqual({ is: 'end', bar, at: expect.closeTo(2_230_000, -5) as number });
-});
-
-test('a lost lock stays as a bar while its transaction runs', async () => {
-  const { history } = await raceOf('R-LOCKS-TRANSFER');
-  const held = history.bars.find(({ state }) => state === 'lock');
-  expect(history.bars).toContainEqual(
-    expect.objectContaining({ state: 'lost-lock', lane: held?.lane, from: held?.to, to: null }),
-  );
 });

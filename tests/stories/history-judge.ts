@@ -2,7 +2,9 @@ import { must } from '../../src/base/assert.ts';
 import { samePlain } from '../../src/base/same.ts';
 import { startRun } from '../../src/engine/run/start.ts';
 import { isStore, storeActor } from '../../src/engine/servers/stores.ts';
-import type { Bar, BarOf, History, StateId } from '../../src/model/history.ts';
+import type { RunRules } from '../../src/model/config.ts';
+import { GRACE_US, type Fork } from '../../src/model/fork.ts';
+import type { Bar, BarOf, Difference, History, StateId } from '../../src/model/history.ts';
 import type { SimTime } from '../../src/model/time.ts';
 import type { TraceKind, TraceRecord } from '../../src/model/trace.ts';
 import type { ScenarioDoc } from '../../src/scenario/document/document.ts';
@@ -53,10 +55,22 @@ interface Observed {
   readonly leases: ReadonlyMap<string, readonly { readonly at: SimTime; readonly until: SimTime }[]>;
 }
 
-function observe(scenario: ScenarioDoc, leased: readonly BarOf<'lease'>[], end: SimTime): Observed {
-  const started = startRun({ ...scenario, stopOnViolation: false }, false);
+/** Runs a document up to `end`. With `rule`, that is switched on at `onFrom`. */
+function observe(
+  scenario: ScenarioDoc,
+  { bars }: History,
+  end: SimTime,
+  rule = '',
+  onFrom = Infinity,
+): Observed {
+  let now = () => 0;
+  const rules: RunRules =
+    rule === '' ? scenario.rules : { ...scenario.rules, switch: { rule, consult: () => now() >= onFrom } };
+  const started = startRun({ ...scenario, rules, stopOnViolation: false }, false);
   const run = must(started.ok ? started.value : null, 'a run');
   const { world } = run;
+  now = () => world.now;
+  const leased = bars.filter((bar) => bar.state === 'lease');
   const records: TraceRecord[] = [];
   const deliveries: Observed['deliveries'][number][] = [];
   const leases = new Map<string, { at: SimTime; until: SimTime }[]>();
@@ -140,6 +154,9 @@ function falseInLease(
   return holds(from - 1) || (to !== null && holds(to)) ? 'is too short' : null;
 }
 
+const falseIn = (bar: Bar, seen: Observed, end: SimTime) =>
+  bar.state === 'lease' ? falseInLease(bar, seen, end) : falseInBar(bar, seen, end);
+
 /** What a store does as a leader, or by its lease, lies on such a bar if it has any. */
 function uncovered({ bars }: History, { records }: Observed, end: SimTime): string[] {
   const since = Math.min(...bars.map(({ from }) => from).filter((from) => from > 0));
@@ -157,10 +174,9 @@ function uncovered({ bars }: History, { records }: Observed, end: SimTime): stri
 
 /** Whatever a history shows that its run, up to the harm at `end`, does not have. */
 export function falsehoodsIn(scenario: ScenarioDoc, history: History, end: SimTime): string[] {
-  const leased = history.bars.filter((bar) => bar.state === 'lease');
-  const seen = observe(scenario, leased, end);
+  const seen = observe(scenario, history, end);
   const bars = history.bars.flatMap((bar) => {
-    const wrong = bar.state === 'lease' ? falseInLease(bar, seen, end) : falseInBar(bar, seen, end);
+    const wrong = falseIn(bar, seen, end);
     return wrong === null ? [] : `${bar.lane}: ${bar.state} from ${bar.from} to ${bar.to} ${wrong}`;
   });
   const flights = history.flights.flatMap(({ kind, from, to, sentAt, at }) => {
@@ -180,4 +196,59 @@ export function falsehoodsIn(scenario: ScenarioDoc, history: History, end: SimTi
     return delivery === undefined || isLost ? `${kind} from ${from} did not reach ${to} at ${at}` : [];
   });
   return [...bars, ...flights, ...uncovered(history, seen, end)];
+}
+
+/** These fields depend on the timing, so they may differ in the same event of another run. */
+const INCIDENTAL = ['index', 'digest', 'request', 'requestId', 'requestIds', 'regions', 'count'];
+
+function beginsAgain(bar: Bar, { records, leases }: Observed, from: SimTime, to: SimTime): boolean {
+  const isInside = ({ at }: { readonly at: SimTime }) => from <= at && at <= to;
+  if (bar.state === 'lease')
+    return must(leases.get(`${bar.lane} ${bar.event.region}`), 'the leases').some(
+      (each, i, all) => isInside(each) && each.until > each.at && (all[i - 1]?.until ?? 0) <= each.at,
+    );
+  const isAlike = ({ event }: TraceRecord) =>
+    ['kind', 'region', 'role', 'span', 'state'].every(
+      (field) => fieldsOf(event)[field] === fieldsOf(bar.event)[field],
+    );
+  return records.some((record) => record.by === bar.lane && isInside(record) && isAlike(record));
+}
+
+/** Lists the claims of a history's green strip that are false in the run with the rule from its step on. */
+export function falseDifferencesIn(
+  scenario: ScenarioDoc,
+  rule: string,
+  { cards, origin }: Fork,
+  history: History,
+): Difference[] {
+  if (history.differences.length === 0) return [];
+  const stepAt = must(
+    cards.find(({ isStep }) => isStep),
+    'the step',
+  ).at;
+  const end = origin.at + GRACE_US;
+  const saved = observe(scenario, history, end, rule, stepAt);
+  const holds = (each: Difference): boolean => {
+    if (each.is === 'event')
+      return saved.records.some(
+        ({ at, event }) => at === each.at && at >= stepAt && samePlain(event, each.event),
+      );
+    if (each.is === 'end' || each.is === 'no-bar') {
+      const bar = must(history.bars[each.bar], 'the bar');
+      if (each.is === 'no-bar') return !beginsAgain(bar, saved, stepAt, origin.at);
+      return each.at < (bar.to ?? Infinity) && falseIn({ ...bar, to: each.at }, saved, end) === null;
+    }
+    const { process, events } = must(cards[each.card], 'the card');
+    const own = fieldsOf(must(events[0], 'its event'));
+    const later = saved.records
+      .filter(({ at, by }) => at >= stepAt && by === process)
+      .map(({ event }) => event);
+    if (each.is === 'no-answer')
+      return !later.some(
+        (event) => ENDS.request.includes(event.kind) && fieldsOf(event)['request'] === own['request'],
+      );
+    const fields = Object.keys(own).filter((field) => !INCIDENTAL.includes(field));
+    return !later.some((event) => fields.every((field) => samePlain(fieldsOf(event)[field], own[field])));
+  };
+  return history.differences.filter((each) => !holds(each));
 }
