@@ -18,6 +18,10 @@ test('SQLite is fetched when a database is inspected, and its answers follow the
   await expect(box.getByRole('cell', { name: /^40\d\d$|^39\d\d$/ })).toBeVisible();
 
   const query = box.getByRole('textbox', { name: 'Query in SQL' });
+  // Two columns of one name must leave no cell behind in the next answer.
+  await query.fill('SELECT 7 AS a, 8 AS a');
+  await query.press('Enter');
+  await expect(box.getByRole('cell')).toHaveText(['7', '8']);
   await query.fill('SELECT id FROM bank.accounts WHERE id < 3');
   await query.press('Enter');
   await expect(box.getByRole('row')).toHaveText(['id', '0', '1', '2']);

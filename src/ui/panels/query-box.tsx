@@ -61,7 +61,7 @@ function Rows({ columns, rows, more }: Answer) {
           {rows.map((row, i) => (
             <tr key={i} className="border-t border-hairline">
               {row.map((value, k) => (
-                <td key={columns[k]} className={`pr-4 ${value === null ? 'text-ink-3' : 'text-ink'}`}>
+                <td key={k} className={`pr-4 ${value === null ? 'text-ink-3' : 'text-ink'}`}>
                   {value === null ? 'NULL' : String(value)}
                 </td>
               ))}
