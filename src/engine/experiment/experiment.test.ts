@@ -165,3 +165,15 @@ test('a delayed Raft message is watched until it arrives, or something makes up 
     end: { how: 'arrived' },
   });
 });
+
+test('a lag that peaks after the command is one of its costs', () => {
+  const pause = commandAt(12 * S, 'pause process=capture-b');
+  const resume = commandAt(16 * S, 'resume process=capture-b');
+  const engine = coreAt({ ...tinyScenario(), commands: [pause, resume] }, pause.at);
+  const experiment = engine.experiment({ commands: [0, 1], horizonUs: 4 * S });
+  while (!experiment.advance(Infinity, Infinity));
+  engine.advance(20 * S);
+  const peaks = experiment.view(Infinity).costs.flatMap(({ peak }) => peak?.at ?? []);
+  expect(peaks).toHaveLength(1);
+  expect(peaks[0]).toBeGreaterThan(resume.at - S);
+});
