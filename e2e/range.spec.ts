@@ -87,6 +87,10 @@ test('the keyboard selects a range, Log shows its lines, and Escape clears it', 
 
 test('the chart’s card has the figures of what is in view, as the driver reads them', async ({ page }) => {
   const demo = await demoOn(page, '#/a-store-dies?t=6.07s');
+  await demo.selectRange('1s', '2s');
+  // The driver has waited for the table, so this does not.
+  expect(await table(page).isVisible()).toBe(true);
+  await page.keyboard.press('Escape');
   await button(page, 'Write latency').click();
   const card = page.getByRole('dialog');
   await expect(card.getByRole('row', { name: /^Median/ })).toContainText('1.3 s');

@@ -85,6 +85,13 @@ export class Controls {
       .evaluateAll((arrows) => arrows.map(({ ariaLabel }) => ariaLabel ?? ''));
   }
 
+  /** Waits until a chart on the page shows the selected range, whose controls and table load on first use. */
+  async rangeDrawn(): Promise<void> {
+    await this.settle();
+    if (await this.page.locator('[data-seeker] ~ .chart-title').isVisible())
+      await this.page.locator('.range-buttons').first().waitFor({ timeout: this.timeoutMs });
+  }
+
   async askWhy(): Promise<void> {
     const button = this.page.locator('[data-break-offer]:not([data-secondary])');
     await this.raftide.sentence();

@@ -219,7 +219,7 @@ export class Demo {
     };
     await this.raftide.pause();
     const table = valueOf('selectRange', await this.raftide.selectRange(range));
-    await this.controls.settle();
+    await this.controls.rangeDrawn();
     return must(table, 'the table of a range');
   }
 
