@@ -93,13 +93,21 @@ test('the clicks of the tutorial', async ({ page }) => {
   const demo = await start(page, 'first-light', { at: '3s', rate: 2 });
   await demo.split();
   await keep(page, 'split');
+  await page.getByRole('button', { name: 'Messages', exact: true }).click();
+  // The whole flow fits at this width.
+  await page.setViewportSize({ ...size, width: 1600 });
+  await keep(page, 'flow', page.locator('[data-view=flow][aria-busy=false]'));
+  await page.setViewportSize(size);
+  await page.getByRole('button', { name: 'Tools' }).click();
   await demo.choose('store:1', /^Kill/);
+  const { at } = must((await demo.raftide.commands()).at(-1), 'the crash');
+  await demo.selectRange(`${at.toFixed(1)}s`, `${(at + 1.8).toFixed(1)}s`);
   await keep(page, 'kill');
+  await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Slowest write' }).click();
   await page.getByRole('list', { name: 'Where the time went' }).waitFor();
   await keep(page, 'waterfall', page.locator('.waterfall'));
   await page.getByRole('button', { name: 'Tools' }).click();
-  const { at } = (await demo.raftide.commands()).at(-1) ?? { at: 0 };
   await demo.seek(`${at + 0.8}s`);
   await keep(page, 'back');
 });
