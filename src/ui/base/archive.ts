@@ -1,6 +1,6 @@
 import type { EngineCalls } from '../../worker/protocol.ts';
 
-/** The files as one ZIP archive. */
+/** Packs the files into one ZIP archive. */
 export async function archiveOf(files: Awaited<ReturnType<EngineCalls['written']>>): Promise<Blob> {
   const { strToU8, zipSync } = await import('fflate');
   const bytes = zipSync(Object.fromEntries(files.map(({ path, text }) => [path, strToU8(text)])));

@@ -1,6 +1,6 @@
 import type { Rect } from './geometry.ts';
 
-/** Small brushes shared by all painters. Coordinates are CSS pixels; the caller has set the scale. */
+/** The 2D canvas context that painters draw on. Coordinates are CSS pixels; the caller has set the scale. */
 export type Brush = CanvasRenderingContext2D;
 
 export function roundRect(ctx: Brush, box: Rect, radius: number): void {
@@ -9,7 +9,7 @@ export function roundRect(ctx: Brush, box: Rect, radius: number): void {
   ctx.roundRect(box.x, box.y, box.w, box.h, Math.max(0, Math.min(radius, box.w / 2, box.h / 2)));
 }
 
-/** A rounded rectangle whose 1 px stroke falls on whole pixels. */
+/** Strokes a rounded rectangle inside `box`, so that a 1 px stroke falls on whole pixels. */
 export function strokeRound(ctx: Brush, box: Rect, radius: number, width = 1): void {
   const inset = width / 2;
   ctx.lineWidth = width;
@@ -17,7 +17,7 @@ export function strokeRound(ctx: Brush, box: Rect, radius: number, width = 1): v
   ctx.stroke();
 }
 
-/** Diagonal lines over a box: what is down stays readable without colour. */
+/** Draws diagonal lines over a box, so that a server that is down can be recognised without colour. */
 export function hatch(ctx: Brush, box: Rect, radius: number, colour: string, gap = 6): void {
   ctx.save();
   roundRect(ctx, box, radius);

@@ -9,7 +9,7 @@ import type { Statement } from '../../model/words/index.ts';
 import { say, tell } from '../strings/index.ts';
 import { withZoneNames } from './zone-name.ts';
 
-/** A statement about a cause, with servers, zones and accounts named as on the stage. */
+/** Formats a statement about a cause, with servers, zones and accounts named as on the stage. */
 export function tellOnStage(says: Statement, frame: Pick<Frame, 'azs' | 'tables'>): string {
   const table = says[0] === 'via.span' ? nameOfSpan(frame.tables?.catalogue, says[1]) : null;
   const named: Statement = says[0] === 'via.span' && table !== null ? [says[0], table, says[2]] : says;
@@ -24,12 +24,18 @@ export function withAccountNames(words: string): string {
   });
 }
 
-/** A view's card names its compute node by number, and the stage draws the downstream cluster as one bar. Sentences follow both. */
+/**
+ * Replaces the ids of compute nodes and downstream stores in a text by the stage's names: a view's card names its node by number, and the
+ * downstream cluster is one bar.
+ */
 export function withNodeNames(words: string): string {
   return words.replaceAll(/(?<![\w-])(?:[\w-]+-compute|r-store)-\d+(?![\w#-])/g, say.story.process);
 }
 
-/** A view's chain within its cluster, and a root that lies outside the views. Any other root would repeat the last link. */
+/**
+ * Returns the links of a view's chain of delays within its own cluster, then the root cause. A root cause that is itself a view is left
+ * out, since it would repeat the last link.
+ */
 export function viewChain({ chain, says }: Cause): readonly (ChainLink | CauseStatement)[] {
   const own = chain.filter(([kind]) => kind.startsWith('late.'));
   return own.length > 0 && says[0].startsWith('cause.view-') ? own : [...own, says];

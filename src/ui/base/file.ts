@@ -1,4 +1,4 @@
-/** Gives the browser a file to keep. */
+/** Makes the browser download `content` as a file. */
 export function saveFile(name: string, content: Blob | string, type = 'application/json'): void {
   const blob = typeof content === 'string' ? new Blob([content], { type }) : content;
   const url = URL.createObjectURL(blob);

@@ -1,4 +1,4 @@
-/** The first name whose condition holds, in the order written: a decision table in one expression. */
+/** Returns the first name whose condition is true, in the order written, or else `otherwise`: a decision table in one expression. */
 export function firstTrue<Name extends string, Otherwise extends string>(
   conditions: Readonly<Record<Name, boolean>>,
   otherwise: Otherwise,

@@ -1,10 +1,10 @@
-/** Something in a row that may have to give way. The lowest rank stays longest. */
+/** An item of a row that may be dropped when space runs out. Items of the lowest rank are kept longest. */
 export interface Fitted {
   readonly px: number;
   readonly rank: number;
 }
 
-/** Those of `all` that fit into `roomPx`, in their own order. */
+/** Returns the items that fit into `roomPx`, chosen by rank, in their original order. */
 export function fitting<T extends Fitted>(all: readonly T[], roomPx: number): readonly T[] {
   const kept = new Set<T>();
   let left = roomPx;

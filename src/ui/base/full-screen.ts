@@ -1,9 +1,9 @@
-/** On an iPhone the property is undefined, not null: Safari has no Fullscreen API there. */
+/** True if the page is in full-screen mode. On an iPhone `fullscreenElement` is undefined, not null: Safari has no Fullscreen API there. */
 export function isFullScreen(): boolean {
   return document.fullscreenElement instanceof Element;
 }
 
-/** The whole screen for the page, or back. A browser that cannot or will not leaves things as they are. */
+/** Enters or leaves full-screen mode. Does nothing if the browser lacks or refuses that mode. */
 export async function toggleFullScreen(): Promise<void> {
   if (isFullScreen()) await document.exitFullscreen();
   else if (document.fullscreenEnabled)

@@ -1,4 +1,4 @@
-/** CSS pixels in the coordinates of one pane. */
+/** A position in CSS pixels, in the coordinates of one pane. */
 export interface Point {
   readonly x: number;
   readonly y: number;
@@ -37,7 +37,7 @@ export function clamp(value: number, low: number, high: number): number {
   return value > high ? high : value;
 }
 
-/** Below this width the chart goes under the stage. `story.css` has the same figure. */
+/** Below this width the chart goes under the stage. `story.css` has the same breakpoint. */
 export const PHONE_PX = 700;
 
 export function grown({ x, y, w, h }: Rect, by: number): Rect {

@@ -1,4 +1,7 @@
-/** A control that replaces the focused one takes over its focus. An embed that nobody has touched must not take its host's. */
+/**
+ * Gives the focus to a control that has replaced the focused one. Does nothing before the user has interacted, so that an embed does not
+ * take its host page's focus.
+ */
 export function keepFocus(control: HTMLElement | null): void {
   if (
     document.activeElement === document.body &&

@@ -5,7 +5,7 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { RecoveryReport } from '../../model/report.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 
-/** Rows by what names them, made once per table: a table that has not changed between two frames is the same list. */
+/** Caches what `make` derives from a table, by the table's identity: a table that has not changed between two frames is the same array. */
 function memo<T extends object, R>(make: (table: T) => R): (table: T) => R {
   const made = new WeakMap<T, R>();
   return (table) => {
@@ -54,7 +54,7 @@ export function deliveryOf({ outcome }: Frame, changefeed: string | null | undef
   return outcome.delivery.find(({ id, kind }) => kind === 'changefeed' && id === changefeed);
 }
 
-/** The one lag that the page prints for a changefeed; null if it has ended or does not exist. */
+/** Returns a changefeed's lag in µs, the same value everywhere on the page; null if the changefeed has ended or does not exist. */
 export function lagUsOf(frame: Frame, changefeed: string | null | undefined): number | null {
   const lagMs = deliveryOf(frame, changefeed)?.lagMs ?? null;
   return lagMs === null ? null : Math.round(lagMs * US_PER_MS);
@@ -69,18 +69,21 @@ export function stoppedRegions({ outcome }: Frame): { id: RegionId; hasMajority:
   );
 }
 
-/** How many replicas of a Region vote; null if it is gone. */
+/** Returns how many replicas of a Region vote; null if the Region is gone. */
 export function votersOf({ regions }: Frame, id: RegionId): number | null {
   const region = regionsById(regions).get(id);
   return region === undefined ? null : region.stores.length - (region.learners ?? 0);
 }
 
-/** It has no checkpoint yet, and nothing keeps it from one. */
+/** True if the delivery has no checkpoint yet, and nothing is blocking its first one. */
 export function isStarting(delivery: Delivery | undefined): boolean {
   return delivery?.starting === true && delivery.cause === null;
 }
 
-/** Until a recovery has begun, its report counts what downstream lacks. The method may lose more, or less. */
+/**
+ * Returns 'missing' until a recovery has begun, then 'lost'. Before a recovery, the report counts what downstream lacks; the recovery
+ * method may lose more, or less.
+ */
 export function lossWord({ way }: RecoveryReport): 'missing' | 'lost' {
   return way === null ? 'missing' : 'lost';
 }
@@ -90,7 +93,7 @@ export function chosenChangefeed({ changefeeds }: Frame, chosen: string | null) 
   return changefeeds.find(({ id }) => id === chosen) ?? changefeeds[0];
 }
 
-/** Until the first changefeed is created, the document names it. */
+/** Returns the id of the changefeed to show. Until the first changefeed is created, the id comes from the scenario. */
 export function shownChangefeed(frame: Frame, scenario: ScenarioDoc, chosen: string | null): string | null {
   return (chosenChangefeed(frame, chosen) ?? scenario.cluster.changefeeds[0])?.id ?? null;
 }

@@ -1,7 +1,7 @@
 import type { MarkRow } from '../../model/series.ts';
 import type { Palette } from '../theme/palette.ts';
 
-/** The same in every picture that shows marks. */
+/** Returns the colour of a kind of timeline mark, which is the same in every picture that shows marks. */
 export function markColour(kind: MarkRow['kind'], colours: Palette): string {
   switch (kind) {
     case 'violation':

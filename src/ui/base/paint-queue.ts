@@ -1,6 +1,6 @@
 export type Painter = () => void;
 
-/** Each paints once in the next animation frame, however often it was asked for. An empty queue requests no frame. */
+/** The painters to run in the next animation frame, each once, however often it was queued. An empty queue requests no frame. */
 const queued = new Set<Painter>();
 let request: number | null = null;
 

@@ -5,11 +5,11 @@ import type { Point } from './geometry.ts';
 import { cssFont, fit, textWidth } from './text-width.ts';
 import type { Font } from './text-width.ts';
 
-/** What the stage, the tide and the chart paint with. */
+/** The canvas context, colours and scale with which the stage, the resolved-ts view (tide) and the chart are painted. */
 export interface Pen {
   readonly ctx: Brush;
   readonly colours: Palette;
-  /** 1 on a page of 1440 × 900. Letters grow with it. */
+  /** The scale factor of text: 1 on a page of 1440 × 900. */
   readonly unit: number;
 }
 
@@ -21,12 +21,12 @@ export interface Stroke {
 
 export interface Lettering {
   readonly colour: string;
-  /** On a page of 1440 × 900. */
+  /** The font size in pixels on a page of 1440 × 900. */
   readonly size?: number;
   readonly weight?: number;
   readonly align?: 'left' | 'center' | 'right';
   readonly mono?: boolean;
-  /** The colour of an outline that keeps lines behind the words away from them. */
+  /** The colour of an outline around the text, which keeps the text legible over lines. */
   readonly halo?: string;
 }
 
@@ -38,7 +38,7 @@ export function widthOf(pen: Pen, words: string, lettering: Lettering): number {
   return textWidth(words, fontOf(pen, lettering));
 }
 
-/** Of the letters themselves. Chinese ones are the highest. */
+/** Returns the height of the glyphs, without line spacing. The height is that of Chinese glyphs, which are the tallest. */
 export function heightOf(pen: Pen, lettering: Lettering): number {
   return 0.9 * fontOf(pen, lettering).px;
 }
@@ -48,7 +48,7 @@ export function shortened(pen: Pen, words: string, width: number, lettering: Let
   return fit(words, fontOf(pen, lettering), width);
 }
 
-/** `y` is the middle of the line. */
+/** Draws one line of text, vertically centred on `y`. */
 export function write(pen: Pen, words: string, x: number, y: number, lettering: Lettering): void {
   const { ctx } = pen;
   ctx.font = cssFont(fontOf(pen, lettering));
@@ -64,7 +64,7 @@ export function write(pen: Pen, words: string, x: number, y: number, lettering: 
   ctx.fillText(words, x, y);
 }
 
-/** Words on a filled pill that ends at `right`. */
+/** Draws text on a filled pill whose right edge is at `right`. */
 export function pill(pen: Pen, words: string, right: number, y: number): void {
   const { ctx, colours, unit } = pen;
   const lettering = { colour: colours.onInk, weight: 600, align: 'right' } as const;

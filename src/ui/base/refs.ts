@@ -11,10 +11,10 @@ export const refTo = {
   process: (id: ProcessId): EntityRef => `process:${id}`,
   capture: (id: ProcessId): EntityRef => `capture:${id}`,
   changefeed: (id: string): EntityRef => `changefeed:${id}`,
-  /** With its database: `bank.journal`. */
+  /** `name` includes the table's database: `bank.journal`. */
   table: (name: string): EntityRef => `table:${name}`,
   view: (stream: string, name: string): EntityRef => `view:${stream}/${name}`,
-  /** By its name, or else its start ts. */
+  /** Refers to a transaction by its name, or else by its start ts. */
   txn: ({ name, startTs }: { readonly name: string | null; readonly startTs: number }): EntityRef =>
     `txn:${name ?? startTs}`,
   write: ({ request, at }: WriteId): EntityRef => `write:${request}@${at}`,
@@ -24,7 +24,7 @@ export const refTo = {
   link: (a: string, b: string): EntityRef => `link:${a}/${b}`,
 };
 
-/** The references under which the page may draw a thing. A changefeed is drawn as its target, and a link as its zones. */
+/** Returns the references under which the page may draw an entity. A changefeed is drawn as its target, and a link as its zones. */
 export function drawnRefs(ref: EntityRef, frame: Pick<Frame, 'targets'> | null): EntityRef[] {
   if (ref.startsWith('link:')) return ref.slice('link:'.length).split('/').map(refTo.zone);
   const targets = frame?.targets.filter(({ changefeed }) => refTo.changefeed(changefeed) === ref) ?? [];
@@ -74,7 +74,7 @@ export function lagOf(ref: EntityRef | null): LagId | null {
   return match && { id: match[1] ?? '', at: Number(match[2]) };
 }
 
-/** A write and a lag have a waterfall in place of an inspection. */
+/** True if the reference names a write or a lag, for which the inspector shows a waterfall chart instead of a description. */
 export function hasWaterfall(ref: EntityRef | null): boolean {
   return (writeOf(ref) ?? lagOf(ref)) !== null;
 }
@@ -85,18 +85,21 @@ export function viewOf(ref: EntityRef | null, { streams }: Pick<Frame, 'streams'
   return all.find(({ stream, view }) => refTo.view(stream.id, view.name) === ref) ?? null;
 }
 
-/** The number of the message that a reference is about: of a batch, each of its rows has the number of all. */
+/** Returns the id of the message that a reference names, or null. All rows of a batch share the batch's id. */
 export function messageOf(ref: EntityRef | null): number | null {
   const match = /^message:(\d+)/.exec(ref ?? '');
   return match === null ? null : Number(match[1]);
 }
 
-/** The message in flight, null when it is not drawn (any more). */
+/** Returns the in-flight message that a reference names; null if the frame does not have that message (any more). */
 export function flightOf(ref: EntityRef | null, frame: Frame): FlightRow | null {
   return frame.flights.find((row) => refTo.message(row.id) === ref) ?? null;
 }
 
-/** True when the reference names something that the frame still has (messages come and go). */
+/**
+ * False if the reference names a Region or a store that the frame no longer has. Other references, such as messages, always count as
+ * present.
+ */
 export function stillThere(ref: EntityRef, frame: Frame): boolean {
   const region = regionOf(ref);
   if (region !== null) return frame.regions.some((row) => row.id === region);

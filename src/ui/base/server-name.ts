@@ -7,13 +7,13 @@ export function serverName(process: ProcessId): string {
   return withStageNames(process) === process ? process : asLine(process);
 }
 
-/** A line with the stage's names and a capital, unless it begins with an id such as `client-1`. */
+/** Formats text as a line of its own: with the stage's names for servers, and capitalised unless it begins with an id such as `client-1`. */
 export function asLine(words: string): string {
   const named = withStageNames(words);
   return /^[a-z]+[-.]\w/.test(named) ? named : sentenceCase(named);
 }
 
-/** 0 for a process that is no store of the first cluster. */
+/** Returns the store id of a process; 0 if the process is not a store of the upstream cluster. */
 export function storeIdOf(process: ProcessId): StoreId {
   return Number(/^store-(\d+)$/.exec(process)?.[1] ?? 0);
 }

@@ -1,15 +1,15 @@
 import { clamp } from './geometry.ts';
 import type { Size } from './geometry.ts';
 
-/** The room that a picture has. */
+/** The drawing area of a picture: its size, and the size of its labels. */
 export interface Sheet extends Size {
-  /** The size of a label, which is the unit of all layouts. */
+  /** The font size of a label in pixels, which is the unit of all layouts. */
   readonly em: number;
-  /** A thumbnail has no room for labels. */
+  /** False for a thumbnail, which has no room for labels. */
   readonly hasLabels: boolean;
 }
 
-/** The largest letters, which a picture has on a full screen. */
+/** The largest font size of a picture's labels, in pixels. A picture reaches it in full-screen mode. */
 export const EM_MAX = 30;
 
 export function sheetOf({ w, h }: Size, hasLabels: boolean): Sheet {

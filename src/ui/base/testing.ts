@@ -174,7 +174,7 @@ export function testFrame(zones = 3, keys: readonly string[] = ['e', 'm', 'u'], 
   };
 }
 
-/** A message half way from store 1 to store 2, about Region 1. */
+/** A test fixture: an in-flight message from store 1 to store 2, about Region 1. */
 export function flightRow(change: Partial<FlightRow> = {}): FlightRow {
   return {
     id: 7,

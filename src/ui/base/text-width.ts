@@ -1,12 +1,12 @@
 import { lettersOf } from '../strings/format.ts';
 
-/** The one way to learn how wide a text is, on a canvas, in SVG or in HTML. */
+/** A font in which text is measured. All text is measured through this module, whether on a canvas, in SVG or in HTML. */
 
 export interface Font {
   readonly px: number;
   readonly weight?: number;
   readonly mono?: boolean;
-  /** Every digit counts as the widest, so that a label keeps its room while its figure changes. */
+  /** If true, every digit is measured as the widest digit, so that a label keeps its width while its number changes. */
   readonly tabular?: boolean;
 }
 
@@ -18,16 +18,19 @@ export function labelFont(size: number, unit: number, weight = 400, least = 11):
 const SANS = "'Inter', system-ui, 'Liberation Sans', sans-serif";
 const MONO = "'JetBrains Mono', ui-monospace, 'Liberation Mono', monospace";
 
-/** Enough for every label of a large cluster; cleared when full, which costs one slow frame. */
+/**
+ * The size limit of the cache of text widths: enough for every label of a large cluster. A full cache is cleared, which costs one slow
+ * frame.
+ */
 const KEPT_MAX = 8_000;
 /** Without a browser, as in unit tests, every letter is this wide. */
 const LETTER_EM = 0.55;
 
-/** Measuring is the slowest part of drawing labels. */
+/** A cache of text widths, because measuring is the slowest part of drawing labels. */
 const widths = new Map<string, number>();
 const ruler = typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
 
-/** The font as a canvas takes it. */
+/** Formats a font for a canvas context's `font` property. */
 export function cssFont({ px, weight = 400, mono = false }: Font): string {
   return `${weight} ${px}px ${mono ? MONO : SANS}`;
 }
@@ -57,7 +60,7 @@ export function fit(text: string, font: Font, width: number): string {
   return longest;
 }
 
-/** Fonts that load late change every width. */
+/** Clears the cache of text widths. A font that loads late changes every width. */
 export function forgetWidths(): void {
   widths.clear();
 }

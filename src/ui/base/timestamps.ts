@@ -3,12 +3,12 @@ import type { SimTime } from '../../model/time.ts';
 import { LOGICAL_PER_TICK, TS_MAX, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
-/** Milliseconds with the logical part as a fraction: timestamps inside a millisecond stay apart. */
+/** Converts a timestamp to milliseconds, with the logical part as a fraction, so that timestamps within one millisecond stay distinct. */
 export function tsMs(ts: Ts): number {
   return ts / LOGICAL_PER_TICK;
 }
 
-/** PD's clock at the cursor, ms: what "now" means for timestamps. */
+/** Returns PD's clock at the playhead, in ms: what "now" means for timestamps. */
 export function pdNowMs(frame: Frame, cursor: SimTime): number {
   const pd = frame.pd.find((row) => row.cluster === 'upstream');
   const offsetUs =

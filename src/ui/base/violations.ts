@@ -1,12 +1,12 @@
 import type { MarkRow } from '../../model/series.ts';
 
-/** A check that found something: the first time, and how often. */
+/** The first violation of one check, and the number of that check's violations. */
 export interface FirstViolation {
   readonly mark: MarkRow;
   readonly times: number;
 }
 
-/** One entry a check: a promise that is broken with every write is one piece of news. */
+/** Groups violations into one entry per check, so that a guarantee that every write violates is reported once. */
 export function firstViolations(marks: readonly MarkRow[]): readonly FirstViolation[] {
   const found = new Map<string, FirstViolation>();
   for (const mark of marks) {

@@ -1,7 +1,7 @@
 import { latencyOf } from '../../model/journal.ts';
 import type { JournalWindow, WriteRow } from '../../model/journal.ts';
 
-/** The writes that wait, oldest first, as of the journal's end: what was under way then may have been answered since. */
+/** Returns the writes that are waiting at the journal's end, oldest first. Some may have been answered since then. */
 export function waitingIn(journal: JournalWindow | null): readonly WriteRow[] {
   return (
     journal?.writes.filter(

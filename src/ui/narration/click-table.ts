@@ -5,20 +5,23 @@ import { say } from '../strings/index.ts';
 import { effectOn } from './effect.ts';
 import { figureWords } from './figure-words.ts';
 
-/** A write that waits for this many times the other run's slowest is no chance, even before further pairs of runs confirm it. */
+/**
+ * A write that takes more than this many times the other run's slowest write counts as a real stall, even before further pairs of runs
+ * confirm it.
+ */
 const STALL_FACTOR = 10;
 
 export interface ClickRow {
   readonly id?: FigureId;
-  /** The changefeed or view whose worst lag it is. */
+  /** The id of the changefeed or view whose worst lag the row shows. */
   readonly lagOf?: string | null;
   readonly name: string;
   readonly cells: readonly [withIt: string, withoutIt: string];
-  /** Its difference is no chance. */
+  /** True if the row is highlighted, because the difference between its two cells is not due to chance. */
   readonly isLit: boolean;
 }
 
-/** Three figures of the runs with and without a click, from the click to the playhead. */
+/** Returns the table's rows: up to three metrics of the runs with and without a click, measured from the click to the playhead. */
 export function clickRows(experiment: ExperimentState, changefeed: string | null): ClickRow[] {
   return [...writeRows(experiment), ...lagRows(experiment, changefeed)];
 }
@@ -40,10 +43,11 @@ function writeRows(experiment: ExperimentState): ClickRow[] {
   if (hasWaits) return [slowest, row(words.waited, 'waitedWrites', direction)];
   const latency = effectOn(experiment, 'latency');
   const retried = row(words.retried, 'retriedWrites', 1);
-  // A slowed test write would raise the mean, as if the others were slower.
+  // A slowed test write would raise the mean latency, as if the other writes were slower.
   if (experiment.pair.testWrites.length > 0) return [slowest, retried];
   if (latency === undefined || a.meanWriteMs === null || b.meanWriteMs === null) return [slowest, retried];
-  // The effect may be one Region's, and ends at the close. Like every row, this one is of all writes up to the playhead.
+  // The latency effect may concern one Region, and ends when the experiment closes. This row, like every row, covers all writes up to the
+  // playhead.
   const cells = [`${a.meanWriteMs.toFixed(2)} ms`, `${b.meanWriteMs.toFixed(2)} ms`] as const;
   const agrees = (a.meanWriteMs - b.meanWriteMs) * (latency.b - latency.a) > 0;
   return [{ name: words.mean, cells, isLit: agrees && cells[0] !== cells[1] }, retried];

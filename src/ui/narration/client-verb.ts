@@ -28,7 +28,10 @@ const KEYS = [
 ];
 const AMOUNT = 5;
 
-/** What the client offers: a key in the chosen Region, or in a bank a transfer between its first and its last account. */
+/**
+ * Returns the client's action button (verb): a write to a key in the chosen Region or, with a bank workload, a transfer from the first
+ * account to the last.
+ */
 export function clientVerb(
   scenario: ScenarioDoc,
   commands: readonly Action[],

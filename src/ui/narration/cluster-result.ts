@@ -9,7 +9,7 @@ import { CLIENT_KINDS, MERGE_KINDS } from '../subjects/kinds.ts';
 import { recordsOf } from '../subjects/subject.ts';
 import type { Ask } from '../subjects/subject.ts';
 
-/** What became of the reads, merges and elections that a story about Regions or PD is about. The name of a check does not say that. */
+/** Sentences about the reads, merges and elections of a story about Regions or PD. The name of a check does not convey those results. */
 
 export interface ClusterResult {
   readonly read: string | null;
@@ -32,7 +32,7 @@ export async function clusterResult(scenario: ScenarioDoc, frame: Frame, ask: As
   };
 }
 
-/** The last answer to a read of the key, and whether the last acknowledged put before it wrote that. */
+/** Describes the last answer to a read of the key, and whether that answer was the value of the last acknowledged put before it. */
 function readWords(key: string, records: readonly TraceRecord[]): string | null {
   const sent = new Map<string, string | null>();
   let written: string | null | undefined;
@@ -47,12 +47,15 @@ function readWords(key: string, records: readonly TraceRecord[]): string | null 
   return words;
 }
 
-/** A workload fills its values up with dots. */
+/** Replaces the dots with which a workload pads its values by an ellipsis. */
 function unpadded(value: string | null): string | null {
   return value?.replace(/\.{3,}$/, '…') ?? null;
 }
 
-/** Every replica records a merge, so each counts once, by its Region and its place in that Region's log. */
+/**
+ * Describes how many merges were committed and rolled back. Every replica records a merge, so merges are deduplicated by Region and log
+ * index.
+ */
 function mergeWords(records: readonly TraceRecord[]): string | null {
   const [committed, rolledBack] = MERGE_KINDS.map(
     (kind) =>
@@ -65,7 +68,10 @@ function mergeWords(records: readonly TraceRecord[]): string | null {
   return committed === 0 && rolledBack === 0 ? null : say.result.merges(committed ?? 0, rolledBack ?? 0);
 }
 
-/** Of the Region that has had the most terms. Its first election only starts the run. */
+/**
+ * Describes the elections of the Region that has had the most terms. Failed terms count only after its first election, which just starts
+ * the run.
+ */
 function electionWords(records: readonly TraceRecord[], { regions }: Frame): string | null {
   const changes = records.flatMap(({ event }) => (event.kind === 'raft.role-changed' ? event : []));
   const [most] = upstreamRegions(regions)

@@ -10,12 +10,12 @@ import type { Decided } from './effect.ts';
 
 const CAUSES_MAX = 2;
 
-/** What caused the waits and the lag that an experiment has found, as far as that is known. */
+/** Describes the causes of the waits and the lag that an experiment has found, as far as they are known. */
 export function causesOf({ effects, costs }: Decided, frame: Frame): string[] {
   const greatest = effects
     .filter(isWorse)
     .flatMap((effect) => greatestFirst(costs).find((cost) => isBehind(cost, effect)) ?? []);
-  // Each figure's main cause comes before anybody's second.
+  // The main causes of all metrics are ranked before any secondary cause.
   const ranked = [0, 1].flatMap((place) => greatest.flatMap(({ causes }) => causes[place] ?? []));
   const told = ranked.map((cause) => rootsOf(cause).map((says) => tellOnStage(says, frame)));
   return [...new Set(told.flat())].slice(0, Math.max(CAUSES_MAX, told[0]?.length ?? 0));

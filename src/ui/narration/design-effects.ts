@@ -8,10 +8,16 @@ import type { DesignId } from '../../scenario/library/designs.ts';
 import { bytes } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
-/** A larger change of traffic shows in the chart, even where it is too small to count as an effect. */
+/**
+ * Traffic that changes by at most this fraction is called steady. A larger change shows in the chart, even if it is too small to count as
+ * an effect.
+ */
 const STEADY_SHARE = 0.05;
 
-/** What a click did to a design's own quantity, which its sentence leads with; null where there is nothing to say of that. */
+/**
+ * Describes what a click did to the design's main metric, for the start of the closing sentence; null if there is nothing to say about that
+ * metric.
+ */
 export function designEffectWords(
   design: DesignId | null,
   effects: readonly Effect[],
@@ -27,7 +33,7 @@ export function designEffectWords(
   return lag === undefined ? null : say.designs.effects.lagStayed(lag.worstUs);
 }
 
-/** By its scope if that tells it from the other clusters, else by its id. */
+/** Names a streaming cluster by its checkpoint scope if no other cluster has that scope, else by its id. */
 function nameOf({ id, params }: StreamRow, { streams }: Frame): string {
   const isUnique = streams.filter((other) => other.params.scope === params.scope).length === 1;
   return isUnique ? say.designs.sides[params.scope].inSentence : say.designs.cluster(id);
@@ -41,7 +47,10 @@ function restartWords(pair: Pair, frame: Frame): string {
   return say.designs.effects.restarted(counts);
 }
 
-/** The restarts after a failed actor are known long before its experiment closes; null until every cluster that it hit has had one. */
+/**
+ * Describes the view restarts after a failed actor, which are known long before the experiment closes. Null until every affected cluster
+ * has had a restart.
+ */
 export function restartedWords(told: Action, pair: Pair | undefined, frame: Frame): string | null {
   if (told.do !== 'failActor' || pair === undefined) return null;
   const hit = frame.streams.filter(({ id }) => id === (told.stream ?? id));
@@ -65,13 +74,13 @@ function trafficWords(effects: readonly Effect[], { with: own, without }: Pair):
   return after < before && own.impairment > without.impairment ? words.trafficImpaired(after) : null;
 }
 
-/** How many other views wait for one that was slowed, in each cluster; null until it is late itself. */
+/** Describes how many other views wait for a slowed view, in each cluster; null until the slowed view is late itself. */
 export function heldBackWords(told: Action | undefined, frame: Frame): string | null {
   if (told?.do !== 'slowView') return null;
   const waitsForIt = ({ cause }: StreamRow['views'][number]) =>
     cause?.says[0] === 'cause.view-slow' && cause.says[1] === told.view;
   const streams = frame.streams.filter(({ id }) => id === (told.stream ?? id));
-  // Between two of its epochs, a late graph waits for their commit instead.
+  // Between two of its epochs, a late graph waits for a commit and not for the slow view, so its views are found by their graph.
   const lateGraphs = streams.map(
     ({ views }) => views.find(({ name, cause }) => name === told.view && cause !== undefined)?.graph,
   );

@@ -5,7 +5,7 @@ import { nameOfSide } from './design-table.ts';
 import { usOf } from './figure-words.ts';
 import { OVERHEAD_GOAL_PERCENT } from '../strings/en/designs.ts';
 
-/** What a design came to beside its baseline, as the first sentences of an ending; null where nothing was measured. */
+/** Describes a design's result compared with its baseline, as the first sentences of a story's ending; null if nothing was measured. */
 export function designResult(compared: Compared): string | null {
   const sides = sidesOf(compared);
   const [own, baseline] = sides;
@@ -17,12 +17,15 @@ export function designResult(compared: Compared): string | null {
   return tell[compared.design](own, baseline);
 }
 
-/** A percentage would be chance: between seeds, p99 moves by more than the modelled costs add. */
+/**
+ * Describes whether the write overhead meets its goal. No percentage is given: between seeds, p99 moves by more than the modelled costs
+ * add.
+ */
 function ofOverhead({ figures: own }: Side, { figures: baseline }: Side): string | null {
   const words = say.designs.results;
   if (own.failedWrites > baseline.failedWrites)
     return words.failures(own.failedWrites, baseline.failedWrites);
-  // Stuck threads send nothing more, so p99 would meet the goal in the middle of an outage.
+  // Blocked client threads send no more writes, so p99 would meet the goal in the middle of an outage.
   if (own.waitingWrites + baseline.waitingWrites > 0) return null;
   if (own.writeP99Ms === null || baseline.writeP99Ms === null) return null;
   const share = Math.max(
@@ -91,7 +94,7 @@ function ofViews(sides: readonly Side[]): string | null {
   const hasMore = sides.some(({ stream }) => stream?.restarted.length !== stream?.restartedFirst);
   const counts = new Set(restarts.map(({ count }) => count));
   const restarted = words.effects.restarted(restarts, hasMore);
-  // Where a failure tells the sides apart, that is the result.
+  // If the compared sides restarted different numbers of views, that difference is the result.
   if (counts.size > 1) return restarted;
   const isOfOthers = hasTroubledView(sides);
   const sentences = [

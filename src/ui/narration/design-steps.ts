@@ -4,7 +4,10 @@ import { isSlow, nodeNumberOf } from './design-verbs/views.ts';
 import { all, expected, first, ifFound } from './evidence.ts';
 import type { Evidence, Step } from './evidence.ts';
 
-/** The steps of the designs' own verbs. Those of an outage are in `outage-steps.ts`. */
+/**
+ * Returns the protocol steps that follow a change of a view's speed. This file has the steps of the designs' own actions; those of an
+ * outage are in `outage-steps.ts`.
+ */
 
 export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence): Step[] {
   const { steps } = say.story;
@@ -25,7 +28,7 @@ export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence):
   if (queuedAt === Infinity) return [set];
   const outcomes = streams.flatMap(({ id, params }) => {
     if (params.scope === 'global') return expected(steps.globalCommitWaits, { at: queuedAt });
-    // In the scopes between, another view's commit may have waited for the slow one.
+    // With a checkpoint scope between 'view' and 'global', another view's commit may have waited for the slow view.
     if (params.scope !== 'view') return [];
     return ifFound(
       steps.othersCommit,
@@ -38,7 +41,10 @@ export function slowViewSteps(action: ActionOf['slowView'], evidence: Evidence):
   return [set, expected(steps.barriersQueue, { at: queuedAt }), ...distinct.sort(byMoment)];
 }
 
-/** When a barrier was sent to the view before it had passed the one before; Infinity if none was. */
+/**
+ * Returns the first time that a barrier was sent to the view before the view had passed the previous barrier; Infinity if that never
+ * happened.
+ */
 function queuedSince(view: string, stream: string, evidence: Evidence): number {
   const sent = all(
     evidence,
@@ -55,7 +61,7 @@ function byMoment(a: Step, b: Step): number {
   return (a.at ?? 0) - (b.at ?? 0);
 }
 
-/** The first restart of each streaming cluster. */
+/** Returns a step for the first restart of each streaming cluster. */
 export function restartSteps(evidence: Evidence): Step[] {
   const { streams } = evidence.frame;
   return streams.flatMap(({ id }) => {
@@ -65,7 +71,7 @@ export function restartSteps(evidence: Evidence): Step[] {
   });
 }
 
-/** Where the views of a dropped node go. */
+/** Returns a step for each view that has moved away from the compute node `process`. */
 export function movesFrom(process: string, evidence: Evidence): Step[] {
   return all(evidence, 'stream.moved', ({ from }) => from === process).map(({ view, to, at }) => ({
     words: say.story.steps.viewMoves(view, nodeNumberOf(to) ?? to),
@@ -79,11 +85,11 @@ export function unregisterSteps({ process }: ActionOf['unregisterNode'], evidenc
   return [...moves, ...ifFound(say.story.steps.viewsRun, back)];
 }
 
-/** How the leader's way to each replica behind an agent has changed, once for each replica and kind of change. */
+/** Returns the steps in which the leader changed its route to a replica (through an agent, or direct), once for each replica and route. */
 export function agentSteps(evidence: Evidence): Step[] {
   const { steps } = say.story;
   const every = all(evidence, 'raft.agent-changed');
-  // A leader tries an agent again that it cannot reach. That is no step if it gives the agent up once more.
+  // A leader retries an agent that it cannot reach. Such a retry is not shown if the leader gives the agent up again.
   const changes = every.filter(
     ({ to, agent }) => agent === 0 || every.findLast((other) => other.to === to)?.agent === agent,
   );
@@ -102,7 +108,7 @@ export function disasterSteps(_: unknown, evidence: Evidence): Step[] {
   return [expected(steps.upstreamLost, evidence), expected(steps.replicationStops, evidence)];
 }
 
-/** The phases of the tool, and the first commit after them. */
+/** Returns the steps of a disaster recovery: the recovery tool's phases, and the first commit after them. */
 export function recoverySteps(_: unknown, evidence: Evidence): Step[] {
   const { steps } = say.story;
   const names: Readonly<Record<string, string>> = say.recovery.phases;

@@ -6,7 +6,7 @@ import type { Compared, Side } from '../subjects/sides.ts';
 import type { FigureId } from '../../model/figure-table.ts';
 import { figureWords } from './figure-words.ts';
 
-/** One figure of a design, for each of its sides. */
+/** A row of a design's table: one metric, with a cell for each compared side. */
 export interface DesignRow {
   readonly id?: FigureId;
   readonly name: string;
@@ -18,13 +18,16 @@ export function nameOfSide({ id, stream }: Side, form: 'short' | 'inSentence'): 
   return form === 'short' ? (stream?.id ?? '') : say.designs.cluster(stream?.id ?? '');
 }
 
-/** The table's first column is the one that stands out. A global checkpoint in the same run is the baseline, so it comes after the others. */
+/**
+ * Returns the compared sides in column order, baselines last, because the first column is emphasised. A global checkpoint in the same run
+ * counts as a baseline.
+ */
 export function columnsOf(compared: Compared): Side[] {
   const isAlternative = ({ isBaseline, stream }: Side) => isBaseline || stream?.scope === 'global';
   return sidesOf(compared).toSorted((a, b) => Number(isAlternative(a)) - Number(isAlternative(b)));
 }
 
-/** The three figures under a design's chart: what it gains, and what that costs. */
+/** Returns the three rows of the table under a design's chart: what the design gains, and what that costs. */
 export function rowsOf(design: DesignId, sides: readonly Side[]): DesignRow[] {
   const words = say.designs.rows;
   const row = (name: string, id: FigureId) => ({
@@ -32,7 +35,7 @@ export function rowsOf(design: DesignId, sides: readonly Side[]): DesignRow[] {
     name,
     cells: sides.map(({ figures }) => figureWords(id, figures[id])),
   });
-  // The latency of the writes that are left would look healthy.
+  // If writes have failed, show their number: the latency of the remaining writes would look healthy.
   const writes = sides.some(({ figures }) => figures.failedWrites > 0)
     ? row(say.story.table.failed, 'failedWrites')
     : row(nameOfP99(sides), 'writeP99Ms');
@@ -64,7 +67,7 @@ function nameOfLoss([own]: readonly Side[]): string {
   return own.figures.rpoMs === null ? words.wouldLose : words.rpo;
 }
 
-/** It names the views that are left out, which need not be those that the row above counts. */
+/** Returns the label of the row of view ages. The label names the excluded views, which need not be those that the row above counts. */
 function nameOfAge(sides: readonly Side[]): string {
   const words = say.designs.rows;
   const troubled = sides.flatMap(({ stream }) => stream?.views ?? []).filter(({ isTroubled }) => isTroubled);
@@ -80,7 +83,7 @@ function viewsRow(sides: readonly Side[]): DesignRow {
     name: hasRestarts ? words.restarted : words.fellBehind,
     cells: sides.map(({ stream, frame }) => {
       if (stream === null || stream.views.length === 0) return '–';
-      // The board marks a view as late as soon as it has a cause.
+      // The board of views marks a view as late as soon as the view has a `cause`, so such a view counts here too.
       const present = frame.streams.find(({ id }) => id === stream.id)?.views ?? [];
       const behind = stream.views.filter(
         ({ name, fellBehind }) =>

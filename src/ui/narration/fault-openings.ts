@@ -3,7 +3,10 @@ import { say } from '../strings/index.ts';
 import type { Evidence } from './evidence.ts';
 import { named, zoneLink } from './names.ts';
 
-/** The faults that menus offer have verbs of their own, for their beginning and for their end. */
+/**
+ * Describes the start of a fault, as the predicate of a sentence. The faults that menus offer have their own wording, for their start and
+ * for their end.
+ */
 
 export function faultOpening({ fault, with: given }: ActionOf['fault'], evidence: Evidence): string {
   const { actions } = say.story;
@@ -34,7 +37,7 @@ export function healOpening(evidence: Evidence): string {
   }
 }
 
-/** Of a process, or of a zone as `az:az-1`. */
+/** Returns the marked-up name of a process, or of a zone given as `az:az-1`. */
 function nameOf(id: string, evidence: Evidence): string {
   if (id.startsWith('az:')) return zoneLink(id.slice('az:'.length), evidence);
   return named(id);

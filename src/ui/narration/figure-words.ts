@@ -16,7 +16,7 @@ const AGES: ReadonlySet<FigureId> = new Set<FigureId>([
   'othersAgeMs',
 ]);
 
-/** A figure as tables and cards print it. */
+/** Formats the value of a metric for tables and cards. */
 export function figureWords(id: FigureId, value: number | null): string {
   if (value === null) return '–';
   const { unit } = FIGURES[id];
@@ -25,7 +25,7 @@ export function figureWords(id: FigureId, value: number | null): string {
   return unit === 'bytes' ? bytes(value) : count(Math.round(value));
 }
 
-/** Figures are in milliseconds, and sentences take microseconds. */
+/** Converts milliseconds, the unit of metrics, to microseconds, the unit that sentences take. */
 export function usOf(ms: number): number {
   return Math.round(ms * US_PER_MS);
 }

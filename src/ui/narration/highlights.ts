@@ -5,11 +5,11 @@ import { hasHappened } from './evidence.ts';
 import type { Evidence } from './evidence.ts';
 import { mergeOf, splitOf, transferOf } from './region-steps.ts';
 
-/** What the stage marks of an action: the change in magenta, and what it replaced in dashes. */
+/** What the stage highlights after an action: the change in magenta, and the previous state in dashed lines. */
 export interface Highlights {
-  /** The Region that a split made, and the encoded key where it cut. */
+  /** The Region that a split created, and the encoded split key. */
   readonly cut?: { readonly region: RegionId; readonly key: string };
-  /** The keys that a merged Region had. */
+  /** The key range of a Region that was merged into its neighbour. */
   readonly seam?: { readonly startKey: string; readonly endKey: string };
   readonly transfer?: { readonly region: RegionId; readonly from: StoreId; readonly to: StoreId };
   /** The spans that a capture had before it was stopped. */

@@ -2,17 +2,17 @@ import type { EntityRef } from '../../model/inspection.ts';
 import { BOUNDARY, marked } from '../strings/marked.ts';
 
 /**
- * A sentence marks what it is about, and the stage lights that up: `[[store:3|Store 3]] has died.`
- * Several things may share their words: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word.
+ * A piece of a marked-up sentence. The markup names the entities that the stage highlights: `[[store:3|Store 3]] has died.` One piece may
+ * name several: `[[region:3 region:6|Regions 3 and 6]]`. `[[|lost]]` only stresses a word.
  */
 export interface Piece {
   readonly words: string;
-  /** Things that these words name; none for plain words. */
+  /** The entities that this piece of the sentence names; empty for plain text. */
   readonly refs: readonly EntityRef[];
   readonly marked: boolean;
 }
 
-/** Splits a sentence at the marks that the tag {@link marked} gave it. */
+/** Splits a sentence into pieces, at the markup that the template tag {@link marked} inserted. */
 export function piecesOf(text: string): readonly Piece[] {
   const pieces: Piece[] = [];
   let refs: EntityRef[] = [];
@@ -30,7 +30,10 @@ export function plainOf(text: string): string {
     .join('');
 }
 
-/** A caption is the only text from outside with markup: `[[region:2|these words]]`, and a `**phrase**`, which names what it `points` at. */
+/**
+ * Converts a caption's markup to the internal form: `[[region:2|these words]]`, and a `**phrase**`, which refers to the entity `points`. A
+ * caption is the only external text that may have markup.
+ */
 export function readCaption(caption: string, points: EntityRef = ''): string {
   return caption.replaceAll(
     /\[\[([^|\]]*)\|([^]+?)\]\](?!\])|\*\*(.+?)\*\*/g,
@@ -39,7 +42,7 @@ export function readCaption(caption: string, points: EntityRef = ''): string {
   );
 }
 
-/** Reads a caption. Without a `**phrase**`, it marks the name of what the caption points at, or else all names. */
+/** Converts a caption's markup. If the caption has no `**phrase**`, marks up the name of the entity `points`, or without `points` all names. */
 export function markCaption(caption: string, points: EntityRef | undefined): string {
   const words = readCaption(caption, points);
   return /\*\*.+\*\*/.test(caption) ? words : markNames(words, points);
@@ -53,7 +56,7 @@ export function markNames(words: string, only?: EntityRef): string {
     (name, kind: string, id: string) => {
       const ref = kind.toLowerCase();
       if (ref !== 'capture') return /\d/.test(id) ? mark(`${ref}:${id}`, name) : name;
-      // "Capture a write" names no capture.
+      // In a phrase such as "Capture a write", the "a" is not the name of a capture.
       return /^\w+(-[a-z]| [A-Z])$/.test(name) ? mark(`process:capture-${id.toLowerCase()}`, name) : name;
     },
   );

@@ -7,7 +7,7 @@ import { aftermath } from './outage-steps.ts';
 
 type Tampering = ActionOf['dropMessage' | 'delayMessage'];
 
-/** Null for a message that is not Raft's. */
+/** Describes the drop or delay of a message, as the predicate of a sentence; null unless it is a Raft message. */
 export function messageOpening(action: Tampering, evidence: Evidence): string | null {
   const fate = fateOf(evidence);
   if (fate === null) return null;
@@ -28,7 +28,7 @@ export function messageSteps(action: Tampering, evidence: Evidence): Step[] {
   ];
 }
 
-/** What Raft has done about it by now; null after any other action. */
+/** Describes what Raft has done so far about a dropped or delayed message; null after any other action. */
 export function messageNews(evidence: Evidence): string | null {
   const fate = fateOf(evidence);
   if (fate === null) return null;

@@ -7,7 +7,7 @@ import { marked } from '../strings/marked.ts';
 import type { Evidence } from './evidence.ts';
 import { markNames } from './markup.ts';
 
-/** An action's own words name servers by their ids: `capture-b` becomes "capture B", as in every other sentence. */
+/** Replaces the server ids in an action's text by marked-up display names: `capture-b` becomes "capture B", as in every other sentence. */
 export function named(words: string): string {
   return markNames(
     withNodeNames(words).replaceAll(

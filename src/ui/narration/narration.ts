@@ -25,14 +25,14 @@ import { statementOpening, statementSteps } from './txn-steps.ts';
 import { joinSteps, moveOf, moveSteps } from './span-steps.ts';
 import { slowedTestWrite, writeReply } from './write-steps.ts';
 
-/** How one kind of action is told. */
+/** The functions that narrate one kind of action. */
 interface Narration<A> {
-  /** What was done, as the predicate of a sentence: "killed capture B". It must be true at `evidence.now`. */
+  /** Returns what was done, as the predicate of a sentence: "killed capture B". The text must be true at `evidence.now`. */
   opening(action: A, evidence: Evidence): string;
   steps(action: A, evidence: Evidence): Step[];
   /** What the system answered, for an action that asks something. */
   reply?(action: A, evidence: Evidence): Reply | undefined;
-  /** When the action was complete, for one whose duration is the news. */
+  /** Returns when the action was complete. Only actions whose duration is reported have this method. */
   doneAt?(action: A, evidence: Evidence): SimTime | undefined;
 }
 
@@ -44,7 +44,7 @@ export interface Reply {
 const actions = () => say.story.actions;
 const whatFollows = (_: unknown, evidence: Evidence): Step[] => aftermath(evidence);
 
-/** For actions whose own words say it well: "chose to restart every store, one after the other". */
+/** The default narration, which quotes the action's own text: "chose to restart every store, one after the other". */
 const CHOSEN: Narration<unknown> = {
   opening: (_, { words }) => actions().chose(named(words)),
   steps: whatFollows,
@@ -52,11 +52,11 @@ const CHOSEN: Narration<unknown> = {
 const askedPd = (_: unknown, { words }: Evidence): string => actions().askedPd(named(words));
 const MEMBERSHIP = { opening: askedPd, steps: membershipSteps };
 
-/** An earlier line may be answered after this one was sent. */
+/** Finds the answer to a typed operation by its text, since an earlier operation may be answered after this one was sent. */
 const answerTo = (action: Action, evidence: Evidence) =>
   first(evidence, 'client.answered', ({ typed }) => typed === typedText(action));
 
-/** An operation that was typed for a client. Its text is the visitor's, and is not searched for names. */
+/** The narration of an operation that was typed for a client. Its text is the user's, and is not searched for server names. */
 const TYPED: Narration<Action> = {
   opening: (_, { words }) => actions().sent(words),
   steps: (action, evidence) => [expected(say.story.steps.answered, answerTo(action, evidence))],
@@ -78,7 +78,7 @@ const TAMPERING: Narration<ActionOf['dropMessage' | 'delayMessage']> = {
 
 const STATEMENT = { opening: statementOpening, steps: statementSteps };
 
-/** A tool of disaster recovery. What a recovery achieves is told from the frame, as one event with its disaster. */
+/** The narration of a disaster-recovery tool. The result of a recovery is described elsewhere, from the frame, together with its disaster. */
 const TOOL: Narration<unknown> = {
   ...CHOSEN,
   reply(_, evidence) {
@@ -101,7 +101,8 @@ function signal(verb: 'killed' | 'froze'): Narration<{ readonly process: Process
 function stops(how: 'dies' | 'freezes', processes: readonly ProcessId[], evidence: Evidence): Step[] {
   const [only] = processes.length === 1 ? processes : [];
   if (only === undefined) return aftermath(evidence, processes);
-  // The sentence names the streaming cluster, or says that the node has stopped in all of them.
+  // The step names a compute node only by number: the sentence already names the streaming cluster, or says that the node has stopped in
+  // all of them.
   const node = nodeNumberOf(only);
   const name = node === undefined ? say.story.process(only) : say.story.node(node);
   return [expected(say.story.steps[how](name), evidence), ...aftermath(evidence, processes)];
@@ -128,7 +129,7 @@ function ddlSteps({ op }: ActionOf['ddl'], evidence: Evidence): Step[] {
   ];
 }
 
-/** Every kind of action has words: a kind without an entry does not compile. */
+/** The narration of every kind of action. A kind without an entry does not compile. */
 const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   splitRegion: {
     opening(action, evidence) {
@@ -321,7 +322,7 @@ const NARRATIONS: { readonly [K in ActionKind]: Narration<ActionOf[K]> } = {
   failCommit: CHOSEN,
 };
 
-/** What the table says of one action. */
+/** Returns an action's opening text, steps, reply and completion time, from its entry in `NARRATIONS`. */
 export function narrationOf(action: Action, evidence: Evidence) {
   return apply(action.do, action, evidence);
 }

@@ -9,10 +9,10 @@ import { say, tell, tellCheck } from '../strings/index.ts';
 import { withRealIds, withRealRegions } from '../subjects/imported.ts';
 import { isLockWait } from '../../model/outcome.ts';
 
-/** A scenario with what its run came to. A frame and a report both have the last two. */
+/** A scenario with the checks and the outcome of its run. Both a frame and a report can supply `checks` and `outcome`. */
 export interface JudgedRun {
   readonly scenario: ScenarioDoc;
-  /** A report has no titles. */
+  /** The run's checks. `title` is absent when they come from a report. */
   readonly checks: readonly { readonly id: string; readonly title?: string }[];
   readonly outcome: Outcome;
 }
@@ -21,11 +21,14 @@ const WAITS_MAX = 4;
 
 export interface OutcomePart {
   readonly id: 'waiting' | 'safety' | 'service' | 'reads' | 'delivery' | 'notJudged' | 'commands';
-  /** Never empty: a part with nothing to tell says so. */
+  /** The part's sentences. Never empty: a part with nothing to report says so. */
   readonly sentences: readonly string[];
 }
 
-/** The parts of an outcome, in the language of the page. Reads have one only with readers, and commands only when something is wrong with them. */
+/**
+ * Describes an outcome part by part, in the page's language. There is a part for reads only if the run has readers, and for commands only
+ * if something is wrong with them.
+ */
 export function partsOf(run: JudgedRun): readonly OutcomePart[] {
   const { scenario, outcome } = run;
   const words = say.outcome;
@@ -57,7 +60,10 @@ export function partsOf(run: JudgedRun): readonly OutcomePart[] {
   ];
 }
 
-/** An imported cluster has its own ids, and may have many real Regions for each simulated one. */
+/**
+ * Describes a wait in an imported cluster, with the real ids. Regions are not listed, since one simulated Region may represent many real
+ * ones.
+ */
 function tellRealWait({ what, cause }: Wait, scenario: ScenarioDoc): string {
   return withRealIds(
     tell(tellWait({ what: what[0] === 'waiter.writes' ? [what[0], []] : what, cause })),

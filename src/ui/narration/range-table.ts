@@ -6,13 +6,13 @@ import { brief, bytes, count, decimal, tenths } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { usOf } from './figure-words.ts';
 
-/** One or two figures, for each column of a table of ranges. */
+/** A row of the table of measured time ranges, with one or two values in each cell. */
 export interface RangeRow {
   readonly name: string;
   readonly cells: readonly string[];
 }
 
-/** What a table shows besides the figures of every run. */
+/** Selects the rows that a table of time ranges shows besides the standard metrics. */
 export interface RangeTopic {
   readonly design: DesignId | null;
   readonly hasReads: boolean;
@@ -29,13 +29,13 @@ const rate = orDash((perS) => decimal(perS, perS > 0 && perS < 9.95 ? 1 : 0));
 const isFew = (values: number) => values > 0 && values < P99_MIN_COUNT;
 const p99 = (ms: number | null, values: number) => latency(ms) + (isFew(values) ? FOOTNOTE : '');
 
-/** `3.82–5.5 s`, to the millisecond at most. */
+/** Formats a time range as `3.82–5.5 s`, rounded to the millisecond. */
 export function rangeName({ from, to }: TimeRange): string {
   const inSeconds = (us: number) => Math.round(us / US_PER_MS) / (US_PER_S / US_PER_MS);
   return `${inSeconds(from)}–${inSeconds(to)}\u00a0s`;
 }
 
-/** The rows that apply to any of the columns. */
+/** Returns the rows of the table of time ranges: every metric that applies to at least one column. */
 export function rangeRows(columns: readonly RangeFigures[], { design, hasReads }: RangeTopic): RangeRow[] {
   const words = say.range.rows;
   const row = (name: string, of: (figures: RangeFigures) => readonly string[]): RangeRow => ({
@@ -82,7 +82,7 @@ export function rangeRows(columns: readonly RangeFigures[], { design, hasReads }
   ];
 }
 
-/** The line below a table that says how far its figures can be trusted; '' if all can. */
+/** Returns the note below the table of time ranges that says which values are approximate or rest on few samples; '' if none. */
 export function rangeNote(columns: readonly RangeFigures[]): string {
   const words = say.range;
   if (columns.some(({ isExact }) => !isExact)) return words.approximate;

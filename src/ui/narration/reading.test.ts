@@ -22,7 +22,8 @@ test('the playhead hurries between what is told, and slows down before each', ()
     for (const moment of [20, 40])
       if (now >= moment * S && !reached.has(moment)) reached.set(moment, viewerUs / S);
   }
-  // Three seconds to read and three until the command; two to watch it and three until the caption; three to read that.
+  // In real seconds: 3 to read the caption and 3 until the command; 2 to watch the command and 3 until the next caption; 3 to read that
+  // caption.
   expect([reached.get(20), reached.get(40), viewerUs / S].map((seconds) => Math.round(seconds ?? 0))).toEqual(
     [6, 11, 14],
   );

@@ -8,32 +8,32 @@ import { rateAt, type Stretch } from './pace.ts';
 import type { CaptionTimes } from '../../model/experiment.ts';
 import { plainOf } from './markup.ts';
 
-/** All of these are the viewer's time, in µs. */
+/** The shortest time for which a caption is shown. Like the other durations here, it is real time, in µs. */
 const READ_MIN_US = 3 * US_PER_S;
 const READ_LETTER_US = 50_000;
-/** A command is watched at the story's own speed, from a little before it. */
+/** Playback returns to the story's own speed this much real time before a command. */
 const BEFORE_US = 500_000;
 const AFTER_US = 2 * US_PER_S;
-/** What lies between takes at most this long. */
+/** The idle time between two captions or commands is fast-forwarded to take at most this much real time. */
 const QUIET_US = 2.5 * US_PER_S;
-/** The next caption may wait for an event, or the run may end by itself. Then it plays at most this many times as fast. */
+/** The largest fast-forward factor while the next stop is unknown: a caption may wait for an event, or the run may end by itself. */
 const BLIND_SPEED_MAX = 16;
 
-/** The viewer's time that a sentence needs, at about 200 words a minute. */
+/** Returns the real time needed to read a sentence, in µs, at about 200 words a minute. */
 export function readingUs(words: string): number {
   return Math.max(READ_MIN_US, lettersOf(plainOf(words)) * READ_LETTER_US);
 }
 
-/** What the document alone says of its captions' moments. */
+/** Returns the captions' times as far as the scenario alone gives them. A caption that waits for an event has null. */
 export function writtenTimesOf({ beats }: ScenarioDoc): CaptionTimes {
   const at = beats.map(({ on }) => ('at' in on ? on.at : null));
   return { at, reached: at.includes(null) ? -1 : Infinity };
 }
 
 /**
- * Gives the caption at `now` its reading time, by slowing the stretch up to the next one. No frame goes beyond that caption. Where the
- * search for captions has got to counts as one, so the playhead is never too fast for a caption that is found later. A caption from before
- * `shownFrom` is read from then on.
+ * Gives the caption at `now` its reading time, by slowing playback up to the next caption. No frame goes beyond that caption. The time that
+ * the search for captions has reached counts as a caption, so the playhead is never too fast for one that is found later. The reading time
+ * of a caption from before `shownFrom` starts at `shownFrom`.
  */
 export function readingPaceOf(
   scenario: ScenarioDoc,
@@ -54,11 +54,11 @@ export function readingPaceOf(
   return [slower < rate ? { from, to, rate: slower } : stop];
 }
 
-/** Where a story's own script stands. */
+/** How far playback has got through a story's captions and commands. */
 export interface Progress {
-  /** The newest caption has been read by then, and the newest command watched. */
+  /** The time by which the newest caption has been read, and the newest command watched. */
   readonly seenAt: SimTime;
-  /** The next command or timed caption; null if there is none. */
+  /** The time of the next command or timed caption; null if there is none. */
   readonly nextAt: SimTime | null;
   readonly awaitsEvent: boolean;
 }
@@ -86,7 +86,10 @@ export function progressOf(
   };
 }
 
-/** Everything has been told and done. A run that ends by itself has its result only then. */
+/**
+ * True if all of a story's captions and commands have been shown. Always false for a run that ends by itself, whose result is known only at
+ * its end.
+ */
 export function isOver(
   scenario: ScenarioDoc,
   { seenAt, nextAt, awaitsEvent }: Progress,
@@ -95,7 +98,7 @@ export function isOver(
   return !scenario.stopWhenDrained && nextAt === null && !awaitsEvent && now >= seenAt;
 }
 
-/** Fast-forward from the end of what is being told to the next thing that the script does or says. */
+/** Returns the range to fast-forward: from the end of the current caption or command to the script's next one. */
 export function quietStretchOf(scenario: ScenarioDoc, progress: Progress): Stretch[] {
   const { seenAt: from, nextAt, awaitsEvent } = progress;
   if (isOver(scenario, progress, from)) return [];

@@ -8,7 +8,7 @@ import type { Evidence, Found, Step } from './evidence.ts';
 /** Captures that subscribe again after the same error do so within this time of each other. */
 const BURST_US = 50_000;
 
-/** The milestones of a split, a merge or a transfer, as far as the trace has them. */
+/** Finds the milestone events of a Region split, as far as the trace has them. */
 export function splitOf({ region }: ActionOf['splitRegion'], evidence: Evidence) {
   const proposed = first(evidence, 'region.split-proposed', (event) => event.region === region);
   const fresh = proposed?.newRegion ?? 0;
@@ -81,7 +81,10 @@ export function transferSteps(action: ActionOf['transferLeader'], evidence: Evid
   ];
 }
 
-/** A new leader advances its hybrid clock only if that is behind its Region, and then to just past the largest timestamp. */
+/**
+ * Returns the text of the step about a new leader's hybrid clock. The leader advances the clock only if it is behind the Region's largest
+ * timestamp, and then to just past that.
+ */
 function clockStep({ store, maxTs, clock }: Found<'ts.led'>, { experiment }: Evidence): string {
   const { steps } = say.story;
   if (clock <= maxTs) return steps.clockBehind;
@@ -89,7 +92,7 @@ function clockStep({ store, maxTs, clock }: Found<'ts.led'>, { experiment }: Evi
   return wasAhead || clock > maxTs + 1 ? steps.clockAhead : steps.advancesClock;
 }
 
-/** A replica that is added, removed or moved. */
+/** Returns the protocol steps of adding, removing or moving a replica. */
 export function membershipSteps({ region }: { readonly region: RegionId }, evidence: Evidence): Step[] {
   const ofRegion = (event: { readonly region: RegionId }) => event.region === region;
   const changed = first(
@@ -105,7 +108,7 @@ export function membershipSteps({ region }: { readonly region: RegionId }, evide
   ];
 }
 
-/** The operator that the command created, if PD gave it up. */
+/** Returns the event in which PD cancelled the operator that the command created, if PD did. */
 export function cancellationOf(evidence: Evidence): Found<'pd.operator-cancelled'> | undefined {
   const created = first(evidence, 'pd.operator-created', ({ at }) => at === evidence.at);
   return first(evidence, 'pd.operator-cancelled', ({ operator }) => operator === created?.operator);
@@ -119,7 +122,7 @@ function leaderOf(evidence: Evidence, region: RegionId, store?: StoreId) {
   );
 }
 
-/** A leader stamps writes once it has fresh timestamps from PD, or has advanced its hybrid clock. */
+/** Finds the event after which a new leader can timestamp writes: it has fresh timestamps from PD, or has advanced its hybrid clock. */
 function readyAfter(
   evidence: Evidence,
   region: RegionId,

@@ -11,15 +11,15 @@ import { heldBackWords } from './design-effects.ts';
 import { markNames } from './markup.ts';
 import { readsTrouble } from './trouble.ts';
 
-/** These sentences speak of the present frame alone, so they are true whatever led to it. */
+/** Sentences about what is waiting in the cluster. They use only the present frame, so they are true whatever led to it. */
 
-/** A wait that nothing ends until somebody acts; null if there is none. */
+/** Describes a wait that will not end until somebody acts; null if there is none. */
 export function lastingTrouble(frame: Frame, told?: Action): string | null {
   const waits = waitsOf(frame.outcome).filter(({ cause }) => isDeadEnd(cause));
   return gravest(waits, frame, told) ?? pdTrouble(frame);
 }
 
-/** Null unless PD is lost until somebody acts. Cached timestamps may hide that from every write. */
+/** Describes the loss of PD, if it lasts until somebody acts; else null. Cached timestamps may hide that loss from every write. */
 export function pdTrouble(frame: Frame): string | null {
   const { pdCause } = frame;
   if (pdCause === null || !isDeadEnd(pdCause)) return null;
@@ -29,7 +29,10 @@ export function pdTrouble(frame: Frame): string | null {
   );
 }
 
-/** What waits, why and until what; null if nothing does for long enough to be read. `told` is the action that the sentence has just named. */
+/**
+ * Describes what waits, why, and until what; null if no wait lasts long enough to be read. `told` is the action that the sentence has just
+ * named.
+ */
 export function presentTrouble(frame: Frame, told?: Action): string | null {
   const waits = waitsOf(frame.outcome);
   if (waits.length === 0) return null;
@@ -37,32 +40,32 @@ export function presentTrouble(frame: Frame, told?: Action): string | null {
   return lastingTrouble(frame, told) ?? gravest(lasting, frame, told) ?? heldBackWords(told, frame);
 }
 
-/** The same for a wait that has outlasted its experiment. By then even an ordinary step is no passing matter. */
+/** Like `presentTrouble`, for a wait that has outlasted its experiment. By then even a wait for an ordinary recovery step is reported. */
 export function overdueTrouble(frame: Frame, told: Action): string | null {
   return presentTrouble(frame, told) ?? gravest(waitsOf(frame.outcome), frame, told);
 }
 
 /**
- * The ordinary steps of a recovery, and a client's back-off between them, follow each other within milliseconds. The steps under the
- * sentence and the stage show them. A slow view lasts, but the one that was just slowed has a sentence of its own.
+ * True if a cause needs no sentence. The ordinary steps of a recovery, and a client's back-off between them, follow each other within
+ * milliseconds, and the row of steps and the stage show them. A slow view lasts, but the one that was just slowed has its own sentence.
  */
 function isPassing({ end, says, fault }: Cause, told: Action | undefined): boolean {
   if (says[0] === 'cause.view-slow') return told?.do === 'slowView' && told.view === says[1];
   return says[0] === 'cause.backoff' || (end === 'step' && fault === null);
 }
 
-/** It is behind, but waits only for an ordinary step of its recovery. */
+/** True if a delivery is behind, but waits only for an ordinary step of its recovery. */
 export function isCatchingUp({ state, wrong, cause }: Delivery): boolean {
   return state === 'behind' && wrong === 0 && cause !== null && isPassing(cause, undefined);
 }
 
-/** A wait that the told action has caused comes first, and needs no second mention of its root. */
+/** Describes the most serious wait. A wait caused by the action `told` comes first, and its root cause is not repeated. */
 function gravest(waits: readonly Wait[], frame: Frame, told: Action | undefined): string | null {
   // Writes that fail are worse than anything that only waits.
   const refusal = waits.find(({ refused }) => refused);
   if (refusal !== undefined) return markNames(tellOnStage(tellWait(refusal), frame));
   const own = told && waits.find(({ cause }) => isRootOf(told, cause));
-  // A client that something else has stopped would read as the action's doing, and hide what that did.
+  // Skip a client that something else has stopped: it would read as the action's effect, and hide the real effect.
   const wait = own ?? (told && waits.find((each) => !isClientStopped(each))) ?? waits[0];
   if (wait === undefined) return null;
   return (
@@ -81,7 +84,10 @@ function isRootOf(action: Action, { says, who, fault }: Cause): boolean {
   );
 }
 
-/** A target's error code is news, and so is who stands in a zone that is cut off. */
+/**
+ * Describes a wait by what will end it. The full cause is kept if it adds information: a target's error code, or which process is in a zone
+ * that is cut off.
+ */
 function tellEnd(wait: Wait): WaitStatement {
   const { says, end } = wait.cause;
   const isNews = says[0] === 'cause.refused' || says[0] === 'cause.zone-cut-off';
@@ -92,7 +98,10 @@ function isClientStopped({ what, cause: { chain, end } }: Wait): boolean {
   return what[0] === 'waiter.writes' && chain.length === 0 && (end === 'restart' || end === 'resume');
 }
 
-/** Readers are counted where their root needs no mention. A client that is stopped has no write that could wait. */
+/**
+ * Describes a wait of readers or of a stopped client; else null. Readers are counted if the root cause is already named. A stopped client
+ * has no write that could wait.
+ */
 function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
   if (what[0] === 'waiter.reader') return isRootTold ? readsTrouble(frame.outcome) : null;
   if (!isClientStopped({ what, cause })) return null;
@@ -100,14 +109,14 @@ function clientWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): 
   return isRootTold ? words.sendsNothing : words.noClient(tellOnStage(cause.says, frame));
 }
 
-/** The commonest waits have a sentence of their own. */
+/** Returns the special sentence for one of the most common waits; null for any other wait. */
 function commonWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): string | null {
   const words = say.story.situations;
   const root = markNames(tellOnStage(cause.says, frame));
   const first = cause.chain[0]?.[0];
   const regions = what[0] === 'waiter.writes' && typeof what[1] !== 'number' ? what[1] : [];
   if (cause.says[0] === 'cause.changefeed-paused') return words.changefeedStopped(cause.says[1]);
-  // A wait for a leader does not say that there is none: it may only be out of reach.
+  // A wait for a leader does not prove that there is no leader: the leader may only be unreachable.
   const isLeaderless =
     regions.length > 0 && regions.every((id) => regionsById(frame.regions).get(id)?.leader === 0);
   if (isRootTold && first === 'via.leader' && isLeaderless) return words.noLeader(regions);
@@ -120,7 +129,7 @@ function commonWords({ what, cause }: Wait, frame: Frame, isRootTold: boolean): 
   return linkOf(cause, 'via.pd-majority') === undefined ? null : words.noPd(true, root);
 }
 
-/** A disaster and the recovery from it are one event, however many processes it takes down. */
+/** Describes a disaster and the recovery from it as one event, however many processes went down; null if there was none. */
 export function recoveryWords({ recovery }: Frame): string | null {
   if (recovery === null) return null;
   const words = say.story.recovery;

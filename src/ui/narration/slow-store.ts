@@ -6,11 +6,11 @@ import type { WayOut } from './ways-out.ts';
 interface SlowStoreNote {
   readonly words: string;
   readonly ways: readonly WayOut[];
-  /** The fault that is too mild for PD. */
+  /** The id of the slow-disk fault, if that fault is too mild for PD to react. */
   readonly fault?: string;
 }
 
-/** What PD does about a store whose disk the visitor has slowed, or why it does nothing. `mine` are the visitor's commands. */
+/** Describes what PD does about a store whose disk the user has slowed, or why PD does nothing. `mine` are the user's commands. */
 export function slowStoreNote(
   frame: Frame,
   { config }: ScenarioDoc,

@@ -4,11 +4,11 @@ import type { Stretch } from './pace.ts';
 
 /** A healthy write is answered within this time. */
 const WRITE_US = 4_000;
-/** The first write is the slowest to watch, because all of it is new. */
+/** The playback speed of the first write. It is slower than that of later writes, because every step is new to the viewer. */
 const FIRST_RATE = 1 / 3_000;
 const LATER_RATE = 1 / 1_500;
 
-/** Each write in slow motion: at the story's speed it would be over in two pictures. */
+/** Returns a slow-motion range for each `put`: at the story's speed a write would be over in two frames. */
 export function slowWrites(commands: readonly ScenarioCommand[]): Stretch[] {
   return commands
     .filter((command) => command.do === 'put')
@@ -19,10 +19,10 @@ export function slowWrites(commands: readonly ScenarioCommand[]): Stretch[] {
     }));
 }
 
-/** A message between two zones then flies for about a second. */
+/** The playback speed at which a message between two zones flies for about a second. */
 const MESSAGE_RATE = 1 / 1_500;
 
-/** The stretches that a lesson's stops ask to be played slowly. */
+/** Returns the slow-motion ranges that a lesson's stops ask for. */
 export function slowMessages(stops: readonly Stop[]): Stretch[] {
   return stops.flatMap(({ slowMotion }) => (slowMotion ? { ...slowMotion, rate: MESSAGE_RATE } : []));
 }

@@ -5,9 +5,12 @@ import { expected, first, hasHappened, only } from './evidence.ts';
 import type { Evidence, Found, Step } from './evidence.ts';
 import { takeoverSteps } from './outage-steps.ts';
 
-/** The owner moves spans for several reasons at once. These are the moves that a command asked for. */
+/** Narrates the span moves that a command asked for. The TiCDC owner may move other spans for other reasons at the same time. */
 
-/** When its span began to move, and when the target had it. The spans of a lost capture come from `Absent`. */
+/**
+ * Finds the events in which the span began to move, and in which the target capture took it over. The spans of a lost capture start from
+ * `Absent`, so they do not match.
+ */
 export function moveOf({ to: target }: ActionOf['moveSpan'], evidence: Evidence) {
   const isTarget = (capture: string | null) => capture !== null && processOfCapture(capture) === target;
   const began = first(
@@ -40,7 +43,7 @@ export function joinSteps(_: unknown, evidence: Evidence): Step[] {
   ];
 }
 
-/** The balancer may take a moved span away again; null unless it has. */
+/** Returns a sentence if the balancer has moved the span on to another capture since; else null. */
 export function spanNews(action: Action, evidence: Evidence): string | null {
   if (action.do !== 'moveSpan') return null;
   const { done } = moveOf(action, evidence);

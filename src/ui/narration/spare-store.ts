@@ -10,7 +10,7 @@ export function idleStoreOf(frame: Frame): StoreId | null {
   return isOff && store?.peers === 0 && store.health === 'up' ? store.id : null;
 }
 
-/** What has become of an added store; null after any other action. */
+/** Describes what has become of an added store; null after any other action. */
 export function storeNews(actions: readonly Action[], frame: Frame): string | null {
   const store = newestStoreOf(frame);
   const isAdded = actions.at(-1)?.do === 'addStore';

@@ -1,10 +1,10 @@
 import { brief, count } from '../strings/format.ts';
 import type { Step } from './evidence.ts';
 
-/** Steps that are closer than this would get the same time in seconds. */
+/** Steps closer together than this would show the same time in seconds, so their times are shown in milliseconds. */
 const CLOSE_US = 60_000;
 
-/** How long after `from` a step came, such as `+2.8 ms`; '' if that adds nothing. */
+/** Formats how long after `from` a step came, such as `+2.8 ms`; '' if its time equals `from` or the previous step's. */
 export function timeOf(step: Step, steps: readonly Step[], from: number): string {
   const us = (step.at ?? from) - from;
   if (us === 0 || steps[steps.indexOf(step) - 1]?.at === step.at) return '';

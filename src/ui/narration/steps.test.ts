@@ -19,7 +19,7 @@ const WON: TraceEvent = {
   lead: 2,
 };
 
-/** The last step of a transfer to store 2, which wins its election before `event`. */
+/** Returns the last step of a leader transfer to store 2, which wins its election before `event`. */
 function lastStep(event: TraceEvent, clockBefore = 0) {
   const experiment: Partial<ExperimentState> = {
     records: [WON, event].map((each, n) => ({ n, at: n, by: 'store-2', item: n, cause: 0, event: each })),

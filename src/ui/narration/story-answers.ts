@@ -27,7 +27,10 @@ const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
   },
 } satisfies Partial<Record<StoryId, Answer>>;
 
-/** The answer to a title that neither the story's subject nor its design answers; null for other stories. */
+/**
+ * Returns the sentence that answers a story's title, for the few stories in which neither the picture nor the design's result does; else
+ * null.
+ */
 export async function storyAnswer(run: Measured, ask: Ask): Promise<string | null> {
   const answer = ANSWERS[run.scenario.id];
   if (answer === undefined) return null;
@@ -41,8 +44,8 @@ export async function storyAnswer(run: Measured, ask: Ask): Promise<string | nul
 }
 
 /**
- * A thread holds the lock from the answer to its swap until it asks to release it. A release expects the name that the thread has
- * swapped in.
+ * Describes how often a compare-and-swap lock was taken, and how often while another thread held it. A thread holds the lock from the
+ * answer to its swap until it sends the release, which expects the name that the thread swapped in.
  */
 function lockWords(events: readonly TraceEvent[]): string | null {
   const swaps = new Map<string, { readonly expected: string | null; readonly value: string | null }>();
@@ -65,7 +68,7 @@ function lockWords(events: readonly TraceEvent[]): string | null {
   return taken === 0 ? null : say.result.lock(taken, shared);
 }
 
-/** Of the last key that was read, if a batch named it more than once. */
+/** Describes the value of the last key that was read, if a batch put wrote that key more than once; else null. */
 function batchWords(batches: readonly string[], events: readonly TraceEvent[]): string | null {
   const read = events.findLast((event) => event.kind === 'client.acked' && event.op === 'get');
   if (read?.kind !== 'client.acked') return null;

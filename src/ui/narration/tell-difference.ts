@@ -3,10 +3,10 @@ import { isOfFirstPair, PAIRS } from '../../model/outcome.ts';
 import { readerClause } from '../../model/tell-outcome.ts';
 import { say, tell } from '../strings/index.ts';
 
-/** Effects come gravest first, and a run with ten views has a lag for each. */
+/** The most effects that one sentence lists. Effects are sorted most serious first, and a run with ten views has a lag for each. */
 const CLAUSES_MAX = 3;
 
-/** What the second of two runs does differently beyond chance, in one sentence. What is worse comes first. */
+/** Describes in one sentence how the second of two runs differs beyond chance. Changes for the worse come first. */
 export function tellDifference(
   effects: readonly Effect[],
   who: 'variant' | 'edit',

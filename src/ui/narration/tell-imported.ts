@@ -21,14 +21,14 @@ import { pdTrouble } from './situation.ts';
 import type { Sentence } from './tell-episode.ts';
 import { troubleOf } from './trouble.ts';
 
-/** A sentence names this many stores, and counts more. */
+/** A sentence names at most this many stores. Beyond that it gives their number. */
 const NAMES_MAX = 3;
-/** A result further from its plan than this share names the plan too. */
+/** If a result differs from its plan by more than this fraction, the sentence gives the planned number too. */
 const TOLERANCE = 0.1;
 
 /**
- * What stands still in an imported cluster and how far its change has come; null while there is nothing to say. It speaks of the
- * present frame alone, so it is true whatever the visitor has done.
+ * Describes what is unavailable in an imported cluster and how far its planned change has got; null while there is nothing to say. Only the
+ * present frame is used, so the text is true whatever the user has done.
  */
 export function tellImported(scenario: ScenarioDoc, frame: Frame): Sentence | null {
   const { census: counts, rehearsal } = frame;
@@ -41,7 +41,7 @@ export function tellImported(scenario: ScenarioDoc, frame: Frame): Sentence | nu
     tellOutage(scenario, frame, counts, change !== null),
     change,
     change === null ? pdTrouble(frame) : null,
-    // A stall is the outage.
+    // A stall of writes is already described by `tellOutage`.
     frame.outcome.service.stalled ? null : (troubleOf(frame.outcome)?.words ?? null),
   ];
   const words = parts.filter((part) => part !== null).join(say.story.space);
@@ -88,13 +88,13 @@ function tellOutage(
   // Every Region may work while a client cannot reach it.
   if (frame.outcome.service.stalled)
     return tellOpenGaps(withRealRegions(frame.outcome, scenario)).map(tell).join(say.story.space);
-  // In a rolling restart a store that is down is the plan.
+  // In a rolling restart, a store that is down is expected and is not reported.
   if (isBrief) return cause === null || rehearsesRestart(scenario) ? null : words.unharmed(cause);
   if (outage !== null) return words.recovered(cause, outage.peak, (outage.until ?? frame.at) - outage.since);
   return cause === null ? null : words.unharmed(cause);
 }
 
-/** A run without a plan, in which stores are Offline. */
+/** Describes the progress of emptying Offline stores, in a run that has no rehearsal plan. */
 function tellEmptying(scenario: ScenarioDoc, frame: Frame, counts: ImportedCounts): string | null {
   const words = say.imported;
   const { leaving, done, doneAt, obstacle } = counts;
@@ -158,7 +158,7 @@ function tellRehearsal(
   );
 }
 
-/** The last ten percent that have been passed, so that the sentence stands long enough to be read. */
+/** Returns the last multiple of 10 percent that the progress has passed, so that the sentence stays unchanged long enough to be read. */
 function percentOf(done: number, planned: number): number {
   return planned === 0 || done === 0 ? 0 : Math.min(100, 10 * Math.floor((10 * done - 1) / planned));
 }

@@ -24,7 +24,7 @@ import { figureWords } from './figure-words.ts';
 import type { Contrast } from '../strings/en/trade-off.ts';
 import { marked } from '../strings/marked.ts';
 
-/** A trade-off as far as it is computed. */
+/** A trade-off's plan, the results computed so far, and the selected point. */
 export interface Curves {
   readonly plan: VaryPlan;
   readonly answers: PointAnswers;
@@ -36,19 +36,19 @@ export interface ShownPoint {
   readonly result: PointResult | null;
 }
 
-/** In the order of the axis. */
+/** Returns the trade-off's points with their results, in the order of the x axis. */
 export function shownPoints({ plan, answers }: Curves): ShownPoint[] {
   return plan.values
     .flatMap((value) => plan.points.filter((point) => point.value === value))
     .map((point) => ({ point, result: resultOfPoint(plan, answers, point) }));
 }
 
-/** One for each line. */
+/** Returns the points at the selected value of the setting, one for each line of the plot. */
 export function chosenPoints(curves: Curves): ShownPoint[] {
   return shownPoints(curves).filter(({ point }) => point.value === curves.chosen.value);
 }
 
-/** '' for a field that only has its path. */
+/** Returns the display name of a scenario field; '' if the field is known only by its path. */
 export function nameOfField(path: string): string {
   const names: Readonly<Record<string, string>> = say.tradeOff.fields;
   return names[path.replaceAll(/\.\d+|\[\d+\]/g, '')] ?? '';
@@ -68,7 +68,7 @@ export function valueWords({ dial: id, values }: VaryPlan, value: string): strin
     : label.replace(/^([\d.]+)(us|ms|s)$/, '$1\u00a0$2').replace('\u00a0us', '\u00a0µs');
 }
 
-/** '' for a line that is alone. */
+/** Returns the legend's name for a point's line; '' if the plot has only one line. */
 export function nameOfLine({ against, dial, points }: VaryPlan, { line, run, stream }: PlannedPoint): string {
   const { lines } = say.tradeOff;
   const design = designOf(points[0]?.run ?? null);
@@ -85,7 +85,7 @@ export function nameOfLine({ against, dial, points }: VaryPlan, { line, run, str
   return say.designs.sides[side ?? 'view'].short;
 }
 
-/** A count of nothing is a figure like any other here. */
+/** Formats a plotted value. Unlike in tables, zero is printed as "0". */
 export function amountWords(id: PlottedId, value: number | null): string {
   return value === 0 ? '0' : figureWords(id, value);
 }
@@ -104,7 +104,10 @@ export function tellStatus({ status, why }: PointResult): string {
   return [say.tradeOff.statuses[status], ...why.map(tellReason)].join(' ').trim();
 }
 
-/** States figures, never an optimum or a cause: each point is one seed. A bad point is compared with nothing. */
+/**
+ * Describes the selected point of a trade-off. The text states values, never an optimum or a cause, since each point is one seed. A point
+ * whose run is not ok is not compared.
+ */
 export function tellTradeOff(curves: Curves): string {
   const { plan, chosen } = curves;
   const words = say.tradeOff;
@@ -151,11 +154,11 @@ function contrastOf(plan: VaryPlan, id: PlottedId, points: readonly ShownPoint[]
   };
 }
 
-/** The line under the sentence. */
+/** The note shown under a trade-off's sentence. */
 interface Note {
   readonly words: string;
   readonly warns?: PointStatus;
-  /** A button beside it, which runs the trade-off with a changed request. */
+  /** A button beside the note, which runs the trade-off again with a changed request. */
   readonly offer?: { readonly label: string; readonly change: Partial<VaryRequest> } | undefined;
 }
 
@@ -165,14 +168,14 @@ export function noteOnTradeOff(curves: Curves): Note {
   if (answers.includes(null))
     return { words: words.progress(answers.filter((each) => each !== null).length, answers.length) };
   const all = shownPoints(curves);
-  // The warnings of runs are too long for this line. The setting's card has them.
+  // The warnings of runs are too long for this note. The setting's card shows them.
   const cautions = [...plan.warnings.filter(({ is }) => is !== 'runWarning'), ...notesOn(plan)];
   const has = (kind: PointNote['is']) => cautions.some(({ is }) => is === kind);
   const offer =
     has('rpoMoment') && !plan.figures.includes('medianAtRiskMs')
       ? { label: words.showMedian, change: { figures: 'medianAtRiskMs,rpoMs' } }
       : undefined;
-  // Each of these cautions explains a flat line by itself.
+  // Each of these cautions already explains a flat line, so no note on flatness is added.
   const note =
     noteOnPoints(plan, all) ??
     (has('ignored') || has('throttled') || has('rpoMoment') ? null : noteOnFlatness(plan, all));
@@ -182,7 +185,7 @@ export function noteOnTradeOff(curves: Curves): Note {
 
 function noteOnPoints(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
   const words = say.tradeOff;
-  // A longer run has its disaster at the same moment.
+  // A longer run would not help if the disaster came too early, since the disaster keeps its time.
   const needsTime = ({ result }: ShownPoint) =>
     result?.status === 'unfinished' && !result.why.some((why) => 'is' in why && why.is === 'earlyDisaster');
   const until = Math.min(LIMITS.untilUs, 2 * lengthOfRuns(plan));
@@ -198,7 +201,7 @@ function noteOnPoints(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
   return reason === undefined ? null : { words: tellReason(reason) };
 }
 
-/** Null if any line shows an effect. Otherwise it speaks of the first line whose runs differ. */
+/** Returns a note that the plot is flat, about the first line whose runs differ; null if any line shows an effect. */
 function noteOnFlatness(plan: VaryPlan, all: readonly ShownPoint[]): Note | null {
   const words = say.tradeOff;
   const lines = plan.points

@@ -10,8 +10,8 @@ export interface Trouble {
 }
 
 /**
- * The gravest reason why a run is broken or degraded; null if it is neither. It has no age and no lag, which would change with every
- * frame, and be read aloud each time.
+ * Returns the most serious reason why a run is broken or degraded; null if it is neither. The text has no age and no lag, which would
+ * change with every frame and make a screen reader repeat it.
  */
 export function troubleOf(outcome: Outcome): Trouble | null {
   if (outcome.result === 'broken') return { topic: 'promise', words: say.outcome.troubles.broken };
@@ -29,7 +29,7 @@ export function troubleOf(outcome: Outcome): Trouble | null {
   return null;
 }
 
-/** Why readers degrade a run; null if they do not, or if a broken promise is the news. */
+/** Describes the readers' trouble in a degraded run; null if readers have none, or if a violated guarantee takes precedence. */
 export function readsTrouble({ result, reads }: Outcome): string | null {
   if (result !== 'degraded' || reads === undefined || reads.failed + reads.stuck + reads.stopped === 0)
     return null;
@@ -40,7 +40,7 @@ export function readsTrouble({ result, reads }: Outcome): string | null {
   return tell(stuck > 0 ? ['outcome.reads-stuck', stuck] : ['outcome.reads-failed', failed]);
 }
 
-/** No other sentence speaks of readers, so their trouble follows whatever else is wrong. */
+/** Appends the readers' trouble to a text, unless the text has it already. No other sentence covers readers. */
 export function withReadsTrouble(words: string, outcome: Outcome): string {
   const reads = readsTrouble(outcome);
   const isTold = outcome.reads?.waits.some(({ reader }) => words.includes(tell(['waiter.reader', reader])));

@@ -67,7 +67,7 @@ const ANSWERS: Readonly<Record<string, Answer | undefined>> = {
     ),
 } satisfies Partial<Record<StoryId, Answer>>;
 
-/** What a story of named transactions answers to its title; null for other stories. */
+/** Returns the sentences that answer the title of a story about named transactions; null for other stories. */
 export async function txnResult(story: string, now: SimTime, ask: Ask): Promise<string | null> {
   const answer = ANSWERS[story];
   if (answer === undefined) return null;

@@ -22,7 +22,7 @@ export function statementOpening(action: Statement): string {
     : words.transfer(txn, amount, account, to);
 }
 
-/** The answers to the statements that were sent together with this one, up to its own. */
+/** Returns a step for the answer to this transaction statement, after steps for the earlier statements that were sent with it. */
 export function statementSteps(action: Statement, evidence: Evidence): Step[] {
   const words = say.txn.steps;
   const answers = answersTo(action.txn, evidence);
@@ -39,7 +39,7 @@ export function statementSteps(action: Statement, evidence: Evidence): Step[] {
   ];
 }
 
-/** Make a transfer, Hold a row and Large transaction are several statements, and one thing to the visitor. */
+/** Describes the statements of one click (Make a transfer, Hold a row or Large transaction) as a single action; null for any other commands. */
 export function asOneTransaction(told: readonly Told[]): string | null {
   const [begin, update, commit, ...rest] = told.map(({ command }) => command);
   if (begin?.do !== 'txnBegin' || update?.do !== 'txnUpdate' || update.txn !== begin.txn) return null;
@@ -53,7 +53,7 @@ export function asOneTransaction(told: readonly Told[]): string | null {
     : null;
 }
 
-/** What the last command has come to, if it is a statement; otherwise what became of the locks. '' where there is nothing to say. */
+/** Describes the result of the last command if it is a transaction statement, else what became of the locks; '' if there is nothing to say. */
 export function txnNews(told: readonly Told[]): string {
   const [first, last] = [told[0], told.at(-1)];
   if (first === undefined || last === undefined || last.evidence.frame.transactions === null) return '';
@@ -73,7 +73,7 @@ function answerWords(action: Statement, evidence: Evidence): string {
   const found = answerTo(action, evidence);
   if (!hasHappened(found, evidence)) return '';
   const words = say.txn.answered;
-  // The statements after a failure are only skipped.
+  // Report the first failure, since the statements after a failure are only skipped.
   const { answer, at } = answersTo(action.txn, evidence).find(isFailure) ?? found;
   const us = at - evidence.at;
   if (answer[0] === 'answer.txn-committed')
@@ -85,7 +85,7 @@ function answerWords(action: Statement, evidence: Evidence): string {
     : say.story.answer(tell(answer));
 }
 
-/** Only locks in a leader's memory have a fate. Those in the log stay wherever their Region is. */
+/** Describes which locks were moved or lost. That happens only to locks in a leader's memory; locks in the Raft log stay with their Region. */
 function fateOfLocks(evidence: Evidence, isMove: boolean): string {
   const words = say.txn.fate;
   const countOf = (found: readonly { readonly at: number; readonly count: number }[]) =>

@@ -17,7 +17,10 @@ const IDS: readonly TxnVerbId[] = ['hold-row', 'large-txn'];
 const LARGE_BYTES = 16_384_000;
 const ROW_BYTES_MAX = 262_144;
 
-/** What More offers with a bank: a transaction that locks one row and stays open, and one that rewrites a whole bank. */
+/**
+ * Returns the More menu's two actions for a bank workload: a transaction that locks one row and stays open, and one that rewrites a whole
+ * bank.
+ */
 export function txnVerbs(
   scenario: ScenarioDoc,
   commands: readonly Action[],
@@ -66,7 +69,7 @@ export function freeName(stem: string, commands: readonly Action[]): string {
   return name;
 }
 
-/** One that no named transaction has locked or asked for, from the middle of the chosen Region if that has any. */
+/** Picks an account that no named transaction has locked or asked for, from the middle of the chosen Region if that Region has any. */
 function accountToHold(
   banks: readonly Bank[],
   commands: readonly Action[],
@@ -81,7 +84,7 @@ function accountToHold(
   );
   for (const each of commands)
     if (each.do === 'txnUpdate' && !ended.has(each.txn)) taken.add(recordKey(ACCOUNTS.id, each.account));
-  // This runs for every picture, so a large bank gives only a sample.
+  // This code runs on every render, so only a sample of a large bank's accounts is considered.
   const free = banks
     .flatMap(({ first, count }) => {
       const length = Math.min(count, 32);

@@ -14,7 +14,10 @@ import { cutOf, cutting } from '../base/cut-zones.ts';
 import { zoneInSentence } from '../base/zone-name.ts';
 
 export const VERBS = ['split', 'merge', 'move', 'kill'] as const;
-/** Where there are readers and no captures, `cut` takes the place of `kill`. `MoreVerbId` are in More, and the others are those of `design-verbs/`. */
+/**
+ * The id of an action button (verb). With readers and no captures, `cut` replaces `kill`. A `MoreVerbId` is in the More menu, and the
+ * remaining ids belong to `design-verbs/`.
+ */
 export type VerbId =
   | MoreVerbId
   | (typeof VERBS)[number]
@@ -27,17 +30,20 @@ export type VerbId =
 export type TxnVerbId = 'hold-row' | 'large-txn';
 export type MoreVerbId = TxnVerbId | 'write-key' | 'transfer';
 
-/** One of the four buttons. It always names its target, or why it has none. With a `wayBack` it finds one there. */
+/**
+ * One of the four main action buttons. It names its target, or why it has none. With a `wayBack`, a click rewinds the run and finds a
+ * target there.
+ */
 export type Verb = {
   readonly id: VerbId;
   readonly about: readonly EntityRef[];
-  /** In place of the name that goes with its id, as when a lasting verb has turned into its reverse. */
+  /** Overrides the label that goes with the button's id, as when a lasting action's button has turned into its reverse. */
   readonly name?: 'reconnect' | 'restore-speed' | 'restart-node' | 'restart-store' | 'move-table';
 } & (
   | {
       readonly action: Action;
       readonly target: string;
-      /** The same for the other streaming clusters, or a transaction's further statements. */
+      /** Further actions of the same click: the same action for the other streaming clusters, or a transaction's further statements. */
       readonly also?: readonly Action[];
     }
   | { readonly action: null; readonly why: string; readonly wayBack?: WayBack }
@@ -60,8 +66,8 @@ export function isDisabled(verb: Verb): boolean {
 }
 
 /**
- * The Region that the verbs work on: the selected one, else the one that was chosen last, else the middle one. After a merge its keys
- * lead to the Region that took them.
+ * Returns the Region that the action buttons (verbs) work on: the selected one, else the one chosen last, else the middle one. If the last
+ * one was merged away, returns the Region that took its keys.
  */
 export function chosenRegion(
   frame: Frame,
@@ -78,8 +84,8 @@ export function chosenRegion(
 }
 
 /**
- * `transfer` is the last one that was made: a second click on Move leader moves it back. With `willWait`, a Region that is busy or
- * electing is no obstacle, because the click will wait for it.
+ * Returns the four default action buttons (verbs). `transfer` is the last leader transfer, which a second click on Move leader reverses.
+ * With `willWait`, a Region that is busy or electing does not disable a button, because the click will wait for it.
  */
 export function verbsOf(
   frame: Frame,
@@ -105,7 +111,7 @@ export function verbsOf(
   const neighbourObstacle = neighbour === undefined ? why.noNeighbour : obstacleIn(neighbour);
   const heir = heirOf(frame, region, storeOf(selection), transfer);
   const about = [refTo.region(region.id)];
-  // Unless the visitor has selected it, a Region that cannot be split leaves that verb to the largest that can.
+  // If the Region cannot be split and the user has not selected it, Split goes to the largest Region that can.
   const candidates = region.hasTwoKeys || region.id === regionOf(selection) ? [region] : regions;
   const [halved] = candidates
     .filter((row) => row.hasTwoKeys && obstacleIn(row) === null)
@@ -142,7 +148,7 @@ export function verbsOf(
 function obstacleOf(frame: Frame, { id, leader }: RegionRow): string | null {
   const { why } = say.story.verbs;
   if (leader === 0) return why.noLeader(id);
-  // A paused member still believes that it leads, after another has taken over.
+  // A paused PD member still believes that it leads, after another has taken over.
   const isUp = (process: string) => frame.processes.some((row) => row.id === process && row.health === 'up');
   const pd = frame.pd.find((row) => row.cluster === 'upstream' && row.leader && isUp(row.process));
   if (pd === undefined) return why.noPd;
@@ -150,7 +156,10 @@ function obstacleOf(frame: Frame, { id, leader }: RegionRow): string | null {
   return pd.operators.some((operator) => blocksRequests(operator, id)) ? why.busy(id) : null;
 }
 
-/** The follower that was clicked, else the one that led before, else the one with the fewest faults and then leaders. */
+/**
+ * Picks the store to move the leader to: the follower that was clicked, else the previous leader, else the follower with the fewest faults
+ * and then the fewest leaders.
+ */
 function heirOf(
   frame: Frame,
   region: RegionRow,
@@ -177,7 +186,7 @@ function heirOf(
   );
 }
 
-/** Cuts the zone of the reader that was clicked, else of the first, off from the others; or reconnects it. */
+/** Returns the button that cuts off, or reconnects, the zone of the selected reader, or else of the first reader. */
 function cutVerb(frame: Frame, selection: EntityRef | null): Verb | null {
   const readers = frame.reads?.readers ?? [];
   const az = (readers.find(({ process }) => process === processOf(selection, frame)) ?? readers[0])?.az;
@@ -193,7 +202,10 @@ function cutVerb(frame: Frame, selection: EntityRef | null): Verb | null {
   };
 }
 
-/** The capture that was clicked, else the busiest that is not the owner. The owner comes before an idle one only if it has spans. */
+/**
+ * Returns the button that kills the selected capture, else the busiest one that is not the owner. The owner is preferred to an idle capture
+ * only if the owner has spans.
+ */
 export function killVerb(frame: Frame, selection: EntityRef | null): Verb {
   const { why, target } = say.story.verbs;
   const load = ({ owner, spans }: CaptureRow) => (owner ? Math.min(1, spans.length) - 0.5 : spans.length);

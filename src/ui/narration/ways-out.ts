@@ -18,12 +18,15 @@ import { moveOf, viewVerbs } from './design-verbs/views.ts';
 /** A button that ends a wait. */
 export interface WayOut {
   readonly action: Action;
-  /** The same for the clusters that stand beside this one. */
+  /** The same action for the other streaming clusters. */
   readonly also?: readonly Action[];
   readonly words: string;
 }
 
-/** The repair of a root cause; none where the wait ends by itself. Of several stopped processes any one will do. */
+/**
+ * Returns the buttons that repair a root cause; none if the wait ends by itself. If several processes are stopped, bringing back any one is
+ * enough.
+ */
 export function repairOf(cause: Cause | null): WayOut[] {
   if (cause === null) return [];
   const {
@@ -39,7 +42,7 @@ export function repairOf(cause: Cause | null): WayOut[] {
     : [];
 }
 
-/** The repairs of what the script has left broken, and of any stopped changefeed, once a visitor has acted. */
+/** Returns buttons that repair what the script has left broken, and resume any stopped changefeed. Empty until the user has acted. */
 export function repairsLeft(frame: Frame, commands: readonly ScenarioCommand[], original: Original | null) {
   const mine = commands.filter(isAddedTo(original));
   if (mine.length === 0) return [];
@@ -69,7 +72,7 @@ export function repairsLeft(frame: Frame, commands: readonly ScenarioCommand[], 
   return [...ways.values()];
 }
 
-/** For a command that waits: repair its obstacle, or cancel PD's operator. */
+/** Returns the buttons for a blocked command: repair its obstacle, or cancel PD's operator. */
 export function waysOutOf(
   { cause, command }: NotCarriedOut,
   commands: readonly Action[],
@@ -83,7 +86,7 @@ export function waysOutOf(
   return [...repairOf(cause), ...(hasOperator ? [cancel] : [])];
 }
 
-/** A wait for an idle transaction that the script will not end; null without one. */
+/** Returns the cause of a wait for an idle transaction that the script will not end; null if there is none. */
 export function idleHolderOf({ outcome, at }: Frame, commands: readonly ScenarioCommand[]): Cause | null {
   const willEnd = (txn: unknown) =>
     commands.some(
@@ -99,7 +102,10 @@ export function deadEndOf({ pdCause, outcome }: Frame): Cause | null {
   return [pdCause, ...waitsOf(outcome).map(({ cause }) => cause)].find(isDeadEnd) ?? null;
 }
 
-/** The compute node that meta is about to drop, with its twin in each other cluster. Null if no view waits for that, or the script restarts it. */
+/**
+ * Returns the unresponsive compute node that the meta node is about to drop, with a button that drops it now in every streaming cluster.
+ * Null if no view waits for that, or the script restarts the node.
+ */
 export function silentNodeOf(
   { streams, at }: Frame,
   commands: readonly ScenarioCommand[],

@@ -16,7 +16,7 @@ import type { Evidence, Step } from './evidence.ts';
 /** What the stage draws of a followed write. Before it has a timestamp, `stampedAt` is Infinity. */
 export interface DrawnWrite extends WriteAttempt {
   readonly write: OwnWrite['write'];
-  /** A test write, which leaves the steps to its operation. */
+  /** True for a test write, whose own steps are not shown: the row of steps stays with the action that was clicked. */
   readonly isTest?: true;
 }
 
@@ -50,7 +50,7 @@ export function stepsOfWrite(attempt: WriteAttempt, frame: Frame, isDurable: boo
   ];
 }
 
-/** The visitor's newest `put` or `delete` up to a moment. */
+/** Returns the user's newest `put` or `delete` up to `now`; null if there is none. */
 export function ownWriteAt(episodes: readonly Episode[], now: SimTime): OwnWrite['write'] | null {
   const writes = episodes
     .flatMap(({ isMine, commands }) => (isMine ? commands : []))
@@ -60,7 +60,10 @@ export function ownWriteAt(episodes: readonly Episode[], now: SimTime): OwnWrite
   return writes.findLast(({ at }) => at <= now) ?? null;
 }
 
-/** The visitor's write keeps the steps and the drawing through whatever is done while it is under way. Null once it has given way. */
+/**
+ * Returns the steps and the drawing of the user's own write, which stay on show through any action taken while the write is under way. Null
+ * once an action follows the write's end.
+ */
 export function followOwnWrite(
   own: OwnWrite | null | undefined,
   episode: Episode,
@@ -94,7 +97,7 @@ export function followOwnWrite(
   };
 }
 
-/** The last click's test write is drawn until the experiment closes. */
+/** Returns the last click's test write, to be drawn until the experiment closes; null after that. */
 export function followTestWrite(
   experiment: ExperimentState | null,
   episode: Episode,
@@ -116,7 +119,7 @@ export function slowedTestWrite({
   );
 }
 
-/** The answer to the followed write, with its timestamp as the stage prints it, and its arrival downstream. */
+/** Describes the answer to the followed write, with its timestamp as the stage prints it, and its arrival downstream. */
 export function writeReply({ ownWrite, at, now }: Evidence) {
   const attempt = ownWrite?.write.at === at ? ownWrite.attempts.at(-1) : undefined;
   if (attempt === undefined || attempt.answeredAt === null) return undefined;
@@ -125,7 +128,7 @@ export function writeReply({ ownWrite, at, now }: Evidence) {
   return { at: answeredAt, words: [say.ownWrite.answered(ts), ...copied].join(say.story.space) };
 }
 
-/** A changefeed of tables, or of another range, passes a raw key by. */
+/** True if the write has been or will be copied downstream. A changefeed of tables, or of another key range, does not copy a raw key. */
 function isCopied({ copiedAt, checkpointedAt }: DrawnWrite, { outcome, transactions }: Frame): boolean {
   return (
     copiedAt !== null || (checkpointedAt === null && transactions === null && outcome.delivery.length > 0)
@@ -145,7 +148,7 @@ function obstacleOf(
       null
     );
   const cause = delivery[0]?.cause ?? null;
-  // The checkpoint waits for every span, but the copy only for its own.
+  // The checkpoint waits for every span, but the write's copy waits only for the write's own span.
   const held = cause === null || (copiedAt ?? Infinity) <= now ? undefined : linkOf(cause, 'via.span');
   const span = spanOf(write.key, frame);
   if (held === undefined || span === undefined) return cause;

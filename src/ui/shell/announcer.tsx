@@ -3,10 +3,10 @@ import { usePage } from '../state/context.ts';
 import { inOneBreath, newsBetween } from '../state/news.ts';
 import type { Heard, News } from '../state/news.ts';
 
-/** Between two polite sentences: a screen reader must be able to end one. */
+/** The least time between two `aria-live="polite"` announcements, so that a screen reader can finish each. */
 const BREATH_MS = 2_000;
 
-/** Tells elections, leaders, commands, violations and the end to those who do not see them. Takes no place. */
+/** Announces elections, leaders, commands, violations and the run's end to screen readers. Renders nothing visible. */
 export function Announcer() {
   const { store } = usePage();
   const [polite, setPolite] = useState('');
@@ -26,9 +26,9 @@ export function Announcer() {
     const stop = store.subscribe(({ shown, marks, scenario }) => {
       if (shown === null || shown === before?.frame) return;
       const after: Heard = { frame: shown, marks };
-      // Another run is not a later picture of this one.
+      // Frames of different runs are not compared.
       const news = before === null || scenario !== run ? [] : newsBetween(before, after);
-      // What still waits is not true of another run, or of an earlier moment.
+      // Drop the queued announcements: they are not true of another run, or of an earlier moment.
       if (scenario !== run || shown.at < (before?.frame.at ?? 0)) waiting = [];
       before = after;
       run = scenario;

@@ -16,9 +16,9 @@ import { Crash, Toasts } from './notices.tsx';
 import { StoryView } from '../story/story-view.tsx';
 import { framedLesson } from '../state/lesson.ts';
 
-// Fetched ahead: keys typed right after Ctrl K belong to it.
+// The command palette is prefetched, so that it receives the keys typed right after Ctrl K.
 const Palette = late(async () => (await import('../actions/palette.tsx')).Palette);
-// A first visit opens a story, which needs none of these.
+// These screens are loaded lazily: a first visit opens a story, which needs none of them.
 
 const BreakScreen = late(async () => (await import('../breaking/break-screen.tsx')).BreakScreen);
 const LessonView = lazy(async () => ({ default: (await import('../lesson/lesson-view.tsx')).LessonView }));
@@ -60,7 +60,7 @@ export function AppShell({ page }: { page: Page }) {
   );
 }
 
-/** Built anew when the language changes: no pane keeps words of its own. */
+/** The whole page. It is remounted when the language changes, so that no pane keeps text in the old language. */
 function Everything() {
   const page = usePage();
   const { language, embed } = useUi((state) => ({ language: state.language, embed: state.embed }));
@@ -99,7 +99,7 @@ function CurrentScreen() {
     isFramed: framedLesson(state) !== null,
   }));
   const isDown = useUi((state) => state.crash !== null);
-  // These screens have workers of their own, which start again when the screen is mounted.
+  // After a crash, unmount the screens that have their own workers, so that the workers start again at the next mount.
   if (isDown && hidesRun(screen)) return <HeaderBar title="" hasLink={false} />;
   const guarded = (content: ReactNode, fallback: ReactNode) => (
     <Guard page={page}>
@@ -107,7 +107,7 @@ function CurrentScreen() {
         fallback={
           <>
             {fallback}
-            {/* The Playwright driver waits until this is gone. */}
+            {/* The Playwright driver waits until this marker element is gone. */}
             <span hidden data-screen-loading="" />
           </>
         }
@@ -186,7 +186,7 @@ function CommandEditor() {
   );
 }
 
-/** Where a dragged file would go. */
+/** The overlay that shows, while a file is dragged over the page, that it can be dropped. */
 function DropHint() {
   const dropping = useUi((state) => state.dropping);
   if (!dropping) return null;

@@ -24,7 +24,7 @@ const BreakScreen = lazy(async () => ({
 }));
 const Path = lazy(async () => ({ default: (await import('../course/path.tsx')).Path }));
 
-/** The story, or one part of it or one tool, inside another page. */
+/** The page as embedded in another site: the story, one part of the story, or one tool. */
 export function Embedded({ view }: { view: EmbedView }) {
   const page = usePage();
   const tool = toolOfView(view);
@@ -68,7 +68,7 @@ export function Embedded({ view }: { view: EmbedView }) {
   );
 }
 
-/** An embed has no Menu, so the choice of timestamps stands here. */
+/** The header of an embed. An embed has no Menu, so the switch between timestamp sources is here. */
 function EmbedHeader({ isFramed }: { isFramed: boolean }) {
   const page = usePage();
   const title = useUi(titleOf);

@@ -12,7 +12,10 @@ import { say } from '../strings/index.ts';
 import { toggleFullScreen } from '../base/full-screen.ts';
 import { horizonOf } from '../transport/layout-strip.ts';
 
-/** Installs the page's keys, by physical position; returns how to remove them. Fields and dialogs keep theirs. */
+/**
+ * Installs the page's keyboard shortcuts, by physical key position, and returns a function that removes them. Input fields and dialogs keep
+ * their own keys.
+ */
 export function installKeys(page: Page): () => void {
   const { store, controller } = page;
   const share = (part: number) => controller.seekBy(horizonOf(store.getState()) * part);
@@ -23,7 +26,7 @@ export function installKeys(page: Page): () => void {
     event.preventDefault();
     action();
   };
-  // In a lesson, a stray key must not open the whole page.
+  // These shortcuts are off inside a lesson's frame, where a stray key must not open the full interface.
   const free = (action: () => void) => (event: KeyboardEvent) => {
     if (framedLesson(store.getState()) === null) always(action)(event);
   };
@@ -85,7 +88,7 @@ export function installKeys(page: Page): () => void {
   });
 }
 
-/** Shows the story on the page without the rule that it is about, or whole again. */
+/** Toggles between the current story and the same story with the rule that it demonstrates switched off. */
 async function breakIt({ store, controller }: Page): Promise<void> {
   if (brokenRuleOf(store.getState().screen) !== null) return showBroken(store, null);
   const { ruleFor } = await import('../state/rules.ts');
@@ -94,7 +97,7 @@ async function breakIt({ store, controller }: Page): Promise<void> {
   else showBroken(store, rule);
 }
 
-/** A letter, digit or sign by itself, which speech input may type by accident (WCAG 2.1.4). */
+/** True for a letter, digit or symbol pressed without Ctrl or Meta, which speech input may type by accident (WCAG 2.1.4). */
 function isLetter({ code, key, ctrlKey, metaKey }: KeyboardEvent): boolean {
   return !ctrlKey && !metaKey && (/^(Key|Digit|Bracket)/.test(code) || /^\S$/.test(key));
 }
@@ -102,7 +105,10 @@ function isLetter({ code, key, ctrlKey, metaKey }: KeyboardEvent): boolean {
 const KEEPS_KEYS =
   'input:not([type=range]), textarea, select, [role=dialog], [role=alertdialog], [role=menu], [contenteditable=true]';
 
-/** Typing, an open dialog or menu, or a control that uses the key itself. Things of the scene use Enter only. */
+/**
+ * True if the key belongs to the focused element: a text field, an open dialog or menu, or a control that uses the key. The stage's buttons
+ * use only Enter, not Space.
+ */
 function busy(event: KeyboardEvent): boolean {
   const target = event.target;
   if (!(target instanceof Element)) return false;
@@ -113,7 +119,7 @@ function busy(event: KeyboardEvent): boolean {
   return control !== null && !control.hasAttribute('data-spot') && event.code === 'Space';
 }
 
-/** Focuses the first of these that is on the page. */
+/** Focuses the element of the first selector that matches anything on the page. */
 function focus(...selectors: readonly string[]): void {
   requestAnimationFrame(() =>
     selectors.flatMap((selector) => document.querySelector<HTMLElement>(selector) ?? [])[0]?.focus(),

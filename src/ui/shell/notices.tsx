@@ -5,7 +5,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { PathLink } from '../widgets/path-link.tsx';
 
-/** They stand on the header. Anywhere lower, they would hide the result of the click that they answer. */
+/** The toasts, shown over the header. Anywhere lower, they would hide the result of the click that they answer. */
 export function Toasts() {
   const { controller } = usePage();
   const toasts = useUi((state) => state.toasts);
@@ -41,7 +41,7 @@ export function Toasts() {
   );
 }
 
-/** Why the page cannot go on, and the way on; for a bug of ours with the link that leads to the same moment. */
+/** The alert that says why the page cannot go on, with a button to restart. For a bug in Raftide it also has a link to the same moment. */
 export function Crash() {
   const page = usePage();
   const crash = useUi((state) => state.crash);

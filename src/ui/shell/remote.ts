@@ -9,8 +9,8 @@ import type { TradeOff } from '../state/trade-off.ts';
 const TAKES_TEXT = 'input:not([type=range], [type=checkbox], [type=radio]), textarea, [contenteditable=true]';
 
 /**
- * A presenter's remote sends PageDown, PageUp, and a period to blank the screen. In full screen they are taken before any control
- * gets them, since the speaker cannot move the focus. Returns how to remove the listeners.
+ * Installs the keys of a presenter's remote: PageDown, PageUp, and a period to blank the screen. In full screen they are captured before
+ * any control gets them, since the speaker cannot move the focus. Returns a function that removes the listeners.
  */
 export function installRemote({ store, controller }: Page): () => void {
   const blank = document.createElement('div');
@@ -19,11 +19,11 @@ export function installRemote({ store, controller }: Page): () => void {
   const unblank = () => blank.remove();
   blank.addEventListener('click', unblank);
 
-  // A search for a sentence takes several seeks, so the next key waits for it.
+  // Finding the next caption takes several seeks, so key presses are queued on this promise.
   let going = Promise.resolve();
   let isPlayingOn = false;
   const turn = (by: 1 | -1) => {
-    // Like the next slide, the next sentence comes at once when the key is pressed during the motion.
+    // If the key is pressed during playback, jump to the next caption at once, as a slide show would.
     const plays = by === 1 && !isPlayingOn;
     if (isPlayingOn) controller.pause();
     isPlayingOn = plays;
@@ -59,13 +59,13 @@ export function installRemote({ store, controller }: Page): () => void {
   };
 }
 
-/** A lesson takes these keys wherever it shows its two buttons. */
+/** True if the current screen handles PageUp and PageDown itself, as a lesson does whenever it shows its two buttons. */
 function hasOwnKeys({ screen, lesson }: UiState): boolean {
   const hasButtons = lesson !== null && (lesson.isOpen || lesson.endsPath === true);
   return hidesRun(screen) || (hasButtons && brokenRuleOf(screen) === null);
 }
 
-/** Goes to the neighbouring point of the same line. Playing would close the curve. */
+/** Selects the next or previous point on the same line of a trade-off plot. Starting playback instead would close the plot. */
 function turnCurve({ runner, plan, chosen }: TradeOff, by: 1 | -1): void {
   if (plan === null || chosen === null) return;
   const next = plan.values[plan.values.indexOf(chosen.value) + by];

@@ -14,7 +14,7 @@ import { tickMs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { place } from './spot.tsx';
 
-/** What a Raft message says, and what can be done to it. */
+/** A popover with the content of a Raft message, and buttons to drop, delay or inspect the message. */
 export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowSpot; name: string }) {
   const page = usePage();
   const { controller, store } = page;
@@ -84,7 +84,7 @@ export function ArrowCard({ spot: { key, box, message }, name }: { spot: ArrowSp
               {say.menu.inspect}
             </button>
           )}
-          {/* Between close rows, arrows lie on each other. */}
+          {/* Between close rows, arrows overlap, so this button steps to the next message. */}
           <button
             type="button"
             data-quiet=""

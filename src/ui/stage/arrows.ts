@@ -6,13 +6,13 @@ import { Exchanges, kindOf, lifeOf } from '../state/exchanges.ts';
 import type { Arrow } from '../state/exchanges.ts';
 import type { PaintContext } from './scene.ts';
 
-/** Chooses the messages of a picture: slower than life at an ordinary speed, and at their true places in slow motion. */
+/** Chooses the message arrows to draw in each frame: slowed down at normal playback speed, and at their true positions in slow motion. */
 export class Arrows {
   private readonly exchanges = new Exchanges();
   private readonly flights = new TrueFlights();
-  /** This stretch of slow motion has shown a message. */
+  /** True once the current period of slow motion has shown a message. */
   private hasFlown = false;
-  /** Votes up to here were seen in slow motion, and are not shown a second time. */
+  /** Votes sent up to this time were seen in slow motion, and are not shown a second time. */
   private votesSeenUntil: SimTime = -1;
 
   update({
@@ -27,7 +27,8 @@ export class Arrows {
     if (rate < SLOW_MOTION_RATE) {
       const flying = this.flights.update(frame.flights, delivered, now, 3 * lifeUs, 0);
       if (flying.length > 0) [this.hasFlown, this.votesSeenUntil] = [true, now];
-      // When slow motion begins, the arrows stand still with everything else, until the first true flight takes their place.
+      // When slow motion begins, the slowed-down arrows freeze with everything else, until the first message at its true position replaces
+      // them.
       const isFrozen = !this.hasFlown && state.rate >= SLOW_MOTION_RATE;
       return isFrozen ? this.exchanges.update(delivered, now, lifeOf(state.rate, reducedMotion)) : flying;
     }
@@ -42,7 +43,10 @@ export class Arrows {
   }
 }
 
-/** A vote that is drawn slower than life would still be on its way when its candidate leads. The full count tells of it instead. */
+/**
+ * True for a vote in an election that is already won. Its slowed-down arrow would still be flying when the candidate leads, so the full
+ * vote count is shown instead.
+ */
 function isDecided({ label, region }: Arrow, { rounds }: Frame): boolean {
   return (
     kindOf(label) === 'vote' &&
@@ -50,9 +54,9 @@ function isDecided({ label, region }: Arrow, { rounds }: Frame): boolean {
   );
 }
 
-/** Messages at their true places. Those that have just landed fade, so that a quick one is not missed. */
+/** Tracks messages at their true positions. A message that has just arrived fades out, so that a quick one is not missed. */
 class TrueFlights {
-  /** Flights of earlier frames: the engine reports a landing up to one poll later. */
+  /** The messages seen in earlier frames, kept because the engine reports an arrival up to one poll later. */
   private readonly seen = new Map<string, RaftMessageRow>();
   private lastAt = -Infinity;
 
@@ -66,7 +70,7 @@ class TrueFlights {
   ): Arrow[] {
     if (now < this.lastAt) this.seen.clear();
     this.lastAt = now;
-    // What is still on its way is taken from the frame anew: it may have been dropped or delayed by hand.
+    // Messages still in flight are read from the frame again: the user may have dropped or delayed them.
     for (const [key, row] of this.seen)
       if (row.dueAt > now || now - row.dueAt >= fadeUs) this.seen.delete(key);
     const flying = flights.flatMap((row) =>

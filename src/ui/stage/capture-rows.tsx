@@ -37,7 +37,7 @@ export function CaptureRows(props: RowProps) {
   );
 }
 
-/** Where both do not fit, who the owner is matters more than its zone. */
+/** Returns a capture's label: its zone and its owner role. If both do not fit, only the role is kept. */
 function zoneAndOffice(zone: string, office: string, room: number, unit: number): string {
   if (office === '') return zone;
   const both = `${zone} · ${office}`;
@@ -143,7 +143,10 @@ function Lane({ lane, capture, ...props }: RowProps & { lane: Rect; capture: Cap
   );
 }
 
-/** Where the tide shows a safe ts, a click on a capture or its target shows the changefeed's instead. */
+/**
+ * Returns the click handler of a capture or its target, which switches the resolved-ts view (tide) from the safe ts to the changefeed;
+ * undefined unless the safe ts is shown.
+ */
 function useShowFeed({ showsReads }: RowProps['layout']): (() => void) | undefined {
   const { store } = usePage();
   return showsReads ? () => store.setState({ stageView: 'plain' }) : undefined;
@@ -169,13 +172,13 @@ export function spansOf(props: RowProps, capture: CaptureRow) {
   const orphans = (frame.changefeeds.find(({ id }) => id === changefeed)?.spans ?? []).filter(
     ({ primary }) => health === 'down' && primary?.startsWith(`${process}#`),
   );
-  // A drained capture has a note in the place of the spans that it had.
+  // A drained capture shows a note instead of its former spans.
   const former = (capture.drained ? [] : lost).filter(
     (span) => span.process === process && ![...own, ...orphans].some((each) => each.span === span.span),
   );
   const stateOf = (span: CaptureSpanRow): keyof typeof say.story.stage.span => {
     if (span.tableState !== 'Replicating') return span.tableState.startsWith('Prepar') ? 'prepares' : 'stops';
-    // A span with gaps keeps the plain fill, against which they stand out.
+    // A span with subscription gaps keeps the plain fill, so that the gaps are easy to see.
     if (!span.gaps && lost.some((each) => each.span === span.span && each.process !== process))
       return 'tookOver';
 
@@ -192,14 +195,14 @@ export function spansOf(props: RowProps, capture: CaptureRow) {
   ];
 }
 
-/** The followed transaction's rows in a span. They take the place of its words, unless those tell of trouble. */
+/** Returns the followed transaction's rows in a span. The rows replace the span's label, unless the label reports trouble. */
 export function carriedIn(props: RowProps, { span, how }: ReturnType<typeof spansOf>[number]) {
   if (props.txns === undefined || how !== 'copies') return [];
   const [from, to] = extentOf(span, props);
   return props.txns.carried.filter(({ x }) => x >= from && x < to);
 }
 
-/** What the changefeed writes to, and how far behind that is. Tabs choose among several changefeeds. */
+/** The bar of the changefeed's target, with its lag. Tabs choose among several changefeeds. */
 function Target({ box, ...props }: RowProps & { box: Rect }) {
   const { layout, frame, changefeed } = props;
   const showFeed = useShowFeed(layout);
@@ -273,7 +276,7 @@ function Target({ box, ...props }: RowProps & { box: Rect }) {
   );
 }
 
-/** How far the target is behind, or what a disaster has lost; and what that means. */
+/** Returns the target bar's text: the lag, or what a disaster has lost, and an explanation of that value. */
 function lagWords({
   frame,
   state,
@@ -293,7 +296,7 @@ function lagWords({
       ];
     if (delivery !== undefined)
       return [delivery.state === 'finished' ? words.finished : words.noChangefeed, ''];
-    // At the very first moment nobody has asked for the document's changefeeds yet.
+    // At the very start of a run, the scenario's changefeeds have not been created yet.
     const isDue = state.scenario?.cluster.changefeeds.some(({ id }) => id === changefeed) === true;
     return isDue ? [words.starting, words.startingMeans] : [words.noChangefeed, ''];
   }

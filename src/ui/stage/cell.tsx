@@ -17,23 +17,23 @@ import type { Rect } from '../base/geometry.ts';
 
 export const loadOf = ({ readQps, writeQps }: RegionRow): number => readQps + writeQps;
 
-/** A narrower cell has no room for its detail. */
+/** A cell narrower than this does not show its term, commit index and election timer. */
 const DETAIL_PX = 106;
 
 interface CellProps extends RowProps {
   readonly line: Line;
   readonly column: Column;
-  /** Its column, unless the store has other bounds for it than the Region's leader. */
+  /** The cell's horizontal extent: its column, unless the store has other key bounds for the Region than the leader has. */
   readonly extent: Pick<Rect, 'x' | 'w'>;
   readonly region: RegionRow;
   readonly peer: PeerRow;
   readonly isFirst: boolean;
-  /** What the busiest Region is asked per second; 0 where load is not the subject. */
+  /** The busiest Region's requests per second; 0 if the story is not about load. */
   readonly hottest: number;
   readonly locks: readonly Lock[];
 }
 
-/** A replica: its role, or the mark of what it waits for. */
+/** The stage's cell for one replica. It shows the replica's role, or a mark for what the replica waits for. */
 export function Cell(props: CellProps) {
   const { line, region, peer, hottest, previewed, layout, frame, locks } = props;
   const { state, words, isLit } = roleOf(props);
@@ -93,7 +93,10 @@ export function Cell(props: CellProps) {
   );
 }
 
-/** Heartbeats renew the locks of a named transaction, so their timer says nothing. */
+/**
+ * Returns the frame without its lock timers if a named transaction has locks in the Region. Heartbeats renew those locks, so their timer is
+ * meaningless.
+ */
 function withoutLiveLocks(frame: Frame, { id }: RegionRow): Frame {
   const { open = [], locks = [] } = frame.transactions ?? {};
   const isLive = locks.some(
@@ -113,14 +116,14 @@ function widestGap({ x, w }: Rect, taken: readonly (readonly [number, number])[]
   return widest;
 }
 
-/** `stage.css` sets the letters of the figures closer together. */
+/** The factor by which the letter spacing in `stage.css` narrows a cell's term and commit index. */
 const FIGURES_NARROWED = 0.92;
 
 function widthOf(words: string, unit: number): number {
   return textWidth(words, labelFont(13.5, unit, 600));
 }
 
-/** A leader's rate follows its role where the cell has room for both. */
+/** Puts "leader" before a leader's request rate, if the cell has room for both. */
 function withRole({ layout, hasDetail }: CellProps, words: string, w: number): string {
   const { leader, newLeader } = say.story.stage;
   const both = `${leader} · ${words}`;
@@ -136,12 +139,15 @@ function wordsOf(props: CellProps, words: string, w: number): ReactNode {
     return <Detail peer={peer} words={isPlain ? '' : words} room={room} unit={layout.unit} />;
   const fits = room > widthOf(words, layout.unit) + 4;
   const shift = threadX === null ? 0 : ((threadX > column.w / 2 ? -1 : 1) * (column.w - room - 4)) / 2;
-  // An open Log narrows the columns, and arrows or a Line would cross the word.
+  // An open Raft log narrows the columns, so arrows or lines would cross the word "follower".
   const namesFollower = props.isFirst && props.state.openLog === null;
   return fits && (!isPlain || namesFollower) && <span style={{ left: shift }}>{words}</span>;
 }
 
-/** Only its fill shows that a cell leads while it says what it does, such as "asleep". A screen reader needs the word. */
+/**
+ * Returns a cell's role for screen readers. While a leader's cell shows a state such as "asleep", only its fill shows that it leads, so
+ * "leader" is added.
+ */
 function spokenRole(state: string, words: string): string {
   const { leader, newLeader } = say.story.stage;
   return state === 'leads' && words !== leader && words !== newLeader ? `${leader}, ${words}` : words;
@@ -173,7 +179,10 @@ function Detail({ peer, words, room, unit }: { peer: PeerRow; words: string; roo
   );
 }
 
-/** Where the followed write's thread or a closed seam runs through a cell, from its left edge: the words make way for it. */
+/**
+ * Returns where the followed write's line or a merged boundary crosses a cell, in pixels from its left edge, so that the label can move
+ * aside; null if neither does.
+ */
 function lineThrough({
   narrative: { followed, highlights },
   isMarked,

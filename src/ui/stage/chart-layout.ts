@@ -2,15 +2,15 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { Parts, Present, Room, StageLayout } from './layout.ts';
 
-/** Places the chart's plots and its table, beside the stage or below it. */
+/** Lays out the chart's plots and its table, beside the stage or below it. */
 
-/** The chart's share of the width, beside the stage. `story.css` has the same figure. */
+/** The chart's share of the width, beside the stage. `story.css` has the same value. */
 const CHART_SHARE = 0.32;
-/** What a chart beside the stage needs for its axis, its last figure and the table or legend below it. */
+/** The least width of a chart beside the stage: enough for its axis, its last value, and the table or legend below it. */
 const CHART_LEAST_WIDTH_PX = 248;
-/** A head and three rows, with the space above them. */
+/** The least height of the results table: a header and three rows, with the space above them. */
 const TABLE_LEAST_PX = 76;
-/** The table of a selected range: a head, up to six rows and a note, with the space above them. */
+/** The height of a selected time range's table: a header, up to six rows and a note, with the space above them. */
 const RANGE_TABLE_PX = 122;
 const RANGE_BUTTONS_PX = 30;
 
@@ -71,7 +71,8 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
   const top = parts.hasBoard === true ? titleH - px(6, 2) : Math.max(header.y, client.h) + titleH;
   const hasRoom = parts.hasRange === true || h >= (parts.hasTable === true ? 260 : 440);
   const ownTableH = hasRoom ? px(112, Math.max(TABLE_LEAST_PX, leastTableHeight(parts))) : 0;
-  // Beside a tide the lag has the tide's place and scale, so the checkpoint line draws its curve. The latency then needs the zones' height.
+  // Beside the resolved-ts view (tide), the lag plot has the tide's position and scale, so that the checkpoint line draws the lag curve.
+  // The latency plot then takes the zones' height.
   const [latencyH, trackH, tableH] =
     tide === null || parts.hidesCluster === true
       ? [null, px(28, 22), ownTableH]
@@ -86,8 +87,8 @@ function chartBeside(room: Room, present: Present, parts: Parts): ChartLayout {
 }
 
 /**
- * The latency, the timeline, and the lag if there is a tide; or a design's quantity, the timeline and the latency. Without `fixedH` the
- * upper plot gets a little more than the lower.
+ * Divides the chart's area into latency, timeline and, with a resolved-ts view (tide), lag; or into a design's metric, timeline and
+ * latency. Without `fixedH` the upper plot is a little higher than the lower.
  */
 function plotsIn(area: Rect, trackH: number, parts: Parts, fixedH: number | null) {
   const { chart = 'latency' } = parts;
@@ -96,7 +97,7 @@ function plotsIn(area: Rect, trackH: number, parts: Parts, fixedH: number | null
     latency: hasTide(parts) ? 0.54 : 1,
     'view-age': 0.5,
     lag: 0.6,
-    // Without the cluster no write is seen, and the data at risk has the whole chart.
+    // With the cluster hidden no write is visible, so the plot of data at risk takes the whole chart.
     rpo: parts.hidesCluster === true ? 1 : 0.6,
     'cross-zone-traffic': 0.6,
   }[chart];

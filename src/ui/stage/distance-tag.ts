@@ -11,6 +11,6 @@ export function distanceTagOf(
 ): { us: number; box: Rect } | null {
   const { distances, clientAz } = scenario.cluster;
   const us = distances === undefined ? 0 : roundTripUs(scenario, clientAz, zone.id);
-  // On a compact stage the zones' names fill their column, so the tag stands between the rows of cells.
+  // On a compact stage the zones' names fill their column, so the tag is placed between the rows of cells.
   return us < FAR_US ? null : { us, box: rect(header.x - (isCompact ? 4 : 52), box.y - 7, 48, 14) };
 }

@@ -1,8 +1,8 @@
-/** The number of a Region, which wants to stand centred on `x`. */
+/** The label with a Region's number, ideally centred on `x`. */
 export interface HeadLabel {
   readonly x: number;
   readonly w: number;
-  /** The sentence names its Region, so it may move aside by half its width. */
+  /** True if the current sentence names the label's Region. Such a label may shift by half its width rather than be left out. */
   readonly isNamed: boolean;
 }
 

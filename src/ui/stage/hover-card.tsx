@@ -8,11 +8,11 @@ import { describe } from '../state/describe.ts';
 import { refUnder, useListeners } from '../widgets/listeners.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 
-/** A pointer that only passes shows no card. */
+/** The pointer must rest this long before the hover card appears. */
 const RESTS_MS = 350;
 const CARD_W = 268;
 
-/** What the mouse rests on, in words. The card stands below it, and never covers it. */
+/** A card that describes the element under the mouse. The card is placed below the element, and never covers it. */
 export function HoverCard({ scene, frame }: { scene: RefObject<HTMLElement | null>; frame: Frame }) {
   const [hovered, setHovered] = useState<{ readonly ref: EntityRef; readonly box: DOMRect } | null>(null);
   const withIds = useRealIds();

@@ -6,48 +6,48 @@ import { ACCOUNTS } from '../../model/table-row.ts';
 import { clamp } from '../base/geometry.ts';
 import { lastAtOrBelow } from '../../base/bisect.ts';
 
-/** Narrower columns cannot be clicked, so their Regions share bins. */
+/** The narrowest clickable column, in pixels. With less room, neighbouring Regions are grouped into bins. */
 const COLUMN_MIN = 9;
 const BIN = 4;
-/** A cut leaves no column narrower than this, while there is room for that. */
+/** A split leaves no column narrower than this many pixels, as long as there is room. */
 const CUT_MIN = 22;
-/** Among bins, the chosen Region and its two neighbours get columns this wide. */
+/** When Regions are grouped into bins, the chosen Region and its two neighbours get columns this many pixels wide. */
 const LENS = 44;
 
-/** The share of the axis that a Region takes while its log is open, and how much of its column its cells keep. */
+/** The share of the key axis that a Region takes while its log is open. `OPEN_CELL` gives how much of that column its cells keep. */
 const OPEN_SHARE = 0.64;
 const OPEN_CELL = { share: 0.4, leastPx: 56, mostPx: 320 };
 
-/** A Region, or a bin of neighbours. */
+/** A column of the stage: one Region, or a bin of neighbouring Regions. */
 export interface Column {
   readonly regions: readonly RegionId[];
   readonly isBin: boolean;
   readonly startKey: string;
   readonly x: number;
   readonly w: number;
-  /** Only while the Region's log is open: the width of its cells. The entries stand right of them. */
+  /** The width of the Region's cells, set only while its log is open. The log entries are drawn to their right. */
   readonly cellW?: number;
 }
 
-/** The one horizontal axis of the stage. */
+/** The stage's horizontal axis, which maps keys and Regions to x coordinates. */
 export interface KeyAxis {
   readonly columns: readonly Column[];
   columnOf(region: RegionId): Column | undefined;
-  /** Where an encoded key lies; '' is the left end. */
+  /** Returns the x coordinate of an encoded key; '' is the left end. */
   xOf(key: string): number;
-  /** Where a user key lies. An account has the middle of its share of the Region. */
+  /** Returns the x coordinate of a user key. An account is placed in the middle of its share of the Region. */
   xOfRow(userKey: string): number;
 }
 
 interface Anchor {
   readonly key: string;
-  /** 0 … 1. */
+  /** The key's position, as a fraction of the axis from 0 to 1. */
   readonly share: number;
 }
 
 /**
- * The Regions that a run began with are equally wide, and each later boundary halves the gap that it falls into. So a split is a cut in
- * place, a merge closes a seam, and nothing else moves.
+ * Builds the key axis. The run's initial Regions are equally wide, and each later boundary halves the gap that it falls into. So a split
+ * adds a boundary, a merge removes one, and nothing else moves.
  */
 export function keyAxisOf(
   regions: readonly RegionRow[],
@@ -55,7 +55,7 @@ export function keyAxisOf(
     readonly firstKeys: readonly string[];
     readonly splitKeys: readonly string[];
     readonly accountsEnd?: number;
-    /** The ids of the run's tables. Those in one Region share its width. */
+    /** The ids of the run's tables. Tables in the same Region share its width. */
     readonly tables?: readonly number[];
   },
   { x, w }: { readonly x: number; readonly w: number },
@@ -113,7 +113,7 @@ export function keyAxisOf(
   };
 }
 
-/** Where cuts have left a sliver, all widths move towards equal ones until it can be seen. */
+/** Returns a column for each Region. If splits have left one too narrow, all widths are blended towards equal widths until it is visible. */
 function columnsOf(regions: readonly RegionRow[], shares: readonly number[], x: number, w: number): Column[] {
   const equal = 1 / regions.length;
   const narrowest = Math.min(...shares.map((share, i) => (shares[i + 1] ?? 1) - share));
@@ -179,7 +179,7 @@ function binsOf(regions: readonly RegionRow[], x: number, w: number, chosen: Reg
   return columns;
 }
 
-/** How far a key lies from `low` to `high`, 0 … 1. An open end counts as the end of the alphabet, or of the accounts. */
+/** Returns a key's position between `low` and `high`, from 0 to 1. An unbounded end counts as the end of the alphabet, or of the accounts. */
 function between(
   key: string,
   low: string,
@@ -205,7 +205,7 @@ function between(
 }
 
 function betweenWords(k: string, a: string, b: string): number {
-  // An open end has the prefix of the other one, as `user` before `user3`.
+  // An unbounded end is assumed to share the other bound's prefix, such as `user` for `user3`.
   const [first, second] = a === '' || b === '' ? [/^\D*(?=\d)/.exec(a + b)?.[0] ?? '', k] : [a, b];
   let shared = 0;
   while (shared < first.length && first[shared] === second[shared]) shared++;
@@ -218,7 +218,7 @@ function betweenWords(k: string, a: string, b: string): number {
 const LETTERS = { first: 97, base: 26 };
 const DIGITS = { first: 48, base: 10 };
 
-/** Three characters as a fraction. One outside the alphabet counts as the nearest in it. */
+/** Reads three characters of a key as a fraction from 0 to 1. A character outside the alphabet counts as the nearest one in it. */
 function valueOf(key: string, from: number, { first, base }: typeof LETTERS): number {
   const digit = (i: number) => clamp((key.codePointAt(from + i) ?? 0) - first, 0, base - 1);
   return (digit(0) + (digit(1) + digit(2) / base) / base) / base;

@@ -5,10 +5,13 @@ import { say } from '../strings/index.ts';
 import type { Scene } from './scene.ts';
 import { place } from './spot.tsx';
 
-/** A narrower piece could not be seen. So among bins one gap stands for its neighbours, as one stuck Region does in the tide. */
+/**
+ * The narrowest visible piece of a span, in pixels. So when Regions are binned, one subscription gap also covers its neighbours, as one
+ * stuck Region does in the resolved-ts view (tide).
+ */
 const LEAST_PX = 5;
 
-/** A stretch of a span. Without a gap it is subscribed. */
+/** A horizontal segment of a span's bar. If `gap` is null, the segment's keys are subscribed. */
 interface Piece {
   readonly from: number;
   to: number;
@@ -43,7 +46,7 @@ function isAlike({ state, error }: SubscriptionGap, other: SubscriptionGap | nul
   return state === other?.state && (state === 'scanning' || error === other.error);
 }
 
-/** From the longest to the shortest. */
+/** Returns the alternative labels for a segment of a span, from the longest to the shortest. */
 export function gapWords(gap: SubscriptionGap | null): readonly string[] {
   const words = say.causes.subscription;
   if (gap === null) return [words.live];
@@ -54,12 +57,12 @@ export function gapWords(gap: SubscriptionGap | null): readonly string[] {
 
 interface GapsProps extends Pick<Scene, 'axis' | 'layout'> {
   readonly gaps: readonly SubscriptionGap[];
-  /** The span's own. */
+  /** The rectangle of the whole span. */
   readonly box: Rect;
   readonly hasWords: boolean;
 }
 
-/** Lies over a span, and cuts it where keys have no subscription. Clicks go through to the span. */
+/** An overlay on a span's bar that marks the keys without a subscription. Clicks pass through to the span. */
 export function LaneGaps({ gaps, box, hasWords, axis, layout }: GapsProps) {
   const font = labelFont(12.5, layout.unit, 600);
   return piecesOf(gaps, [box.x, box.x + box.w], axis).map(({ from, to, gap }) => (

@@ -3,11 +3,11 @@ import type { ArrowSpot } from '../state/messages.ts';
 import type { StageLayout } from './layout.ts';
 import type { PaintedArrow } from './paint-messages.ts';
 
-/** In a narrower column, an arrow that bows around a cell comes too near its centre. */
+/** In a column narrower than this, an arrow that curves around a cell comes too near the cell's centre, so its tail is not clickable. */
 const ROOMY_PX = 70;
 const NAME_PX = 56;
 
-/** Where painted arrows take clicks. The centres of the cells stay free. */
+/** Returns the clickable areas of the painted message arrows. The centres of the cells stay free. */
 export function layoutArrows(
   painted: readonly PaintedArrow[],
   { bands, isCrowded }: StageLayout,

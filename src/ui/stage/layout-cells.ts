@@ -5,20 +5,23 @@ import { cellsOf } from './key-axis.ts';
 import type { Column, KeyAxis } from './key-axis.ts';
 import type { Line } from './layout.ts';
 
-/** A range of a few keys can still be seen. */
+/** The least width of a cell in pixels, so that a range of a few keys is still visible. */
 const LEAST_PX = 6;
 
 export interface PlacedCell {
   readonly peer: PeerRow;
-  /** The column in which it begins, and that column's Region. A replica that was merged away elsewhere has none of its own. */
+  /**
+   * The column in which the cell begins; `region` is that column's Region. A replica whose Region was merged away on other stores has no
+   * column of its own.
+   */
   readonly column: Column;
   readonly region: RegionRow;
   readonly extent: Pick<Rect, 'x' | 'w'>;
 }
 
 /**
- * The cells of one row. Each replica has the keys that its store gives it: one that has not split yet spans both halves, and two that
- * have not merged yet share one column. A row of several stores has one cell for each Region, the leader's if it is among them.
+ * Returns the cells of one row. Each replica covers the keys that its own store gives it: one that has not split yet spans both halves, and
+ * two that have not merged yet share one column. A row of several stores has one cell for each Region, the leader's if it is among them.
  */
 export function cellsOfLine({ stores }: Line, frame: Frame, axis: KeyAxis): PlacedCell[] {
   const regions = regionsById(frame.regions);

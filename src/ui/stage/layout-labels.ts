@@ -6,18 +6,18 @@ import type { Band, Line, StageLayout } from './layout.ts';
 
 export interface StoreBoxes {
   readonly name: Rect;
-  /** Null where there is no room. */
+  /** The box of the store's clock; null if there is no room. */
   readonly clock: Rect | null;
 }
 
 interface LabelBoxes {
   readonly zone: Rect;
   readonly ofLine: (line: Line<unknown>) => StoreBoxes;
-  /** What a timestamp is, below the first clock. */
+  /** The box of the hint that explains timestamps, below the first clock; null if it is not shown. */
   readonly hint: Rect | null;
 }
 
-/** The labels left of a band. */
+/** Lays out the labels to the left of a zone's band: the zone's name, and each store's name and clock. */
 export function layoutLabels(
   layout: StageLayout<unknown>,
   band: Band<unknown>,
@@ -38,7 +38,7 @@ export function layoutLabels(
   return isCrowded ? listed(layout, centred) : single(layout, { ...band, box }, centred, isFirst, wantsClock);
 }
 
-/** Zones with several stores list them beside their name, each with its clock. */
+/** Lays out the labels when zones have several stores: the stores are listed beside the zone's name, each with its clock. */
 function listed({ header, isCompact, unit }: StageLayout<unknown>, zone: Rect): LabelBoxes {
   const x = zone.x + zone.w;
   const nameW = isCompact ? header.x - x - 2 : Math.max(48, 56 * unit);
@@ -49,7 +49,7 @@ function listed({ header, isCompact, unit }: StageLayout<unknown>, zone: Rect): 
   return { zone, ofLine, hint: null };
 }
 
-/** A zone of one store has its name and the store's, and below them the clock, as far as the band has lines for them. */
+/** Lays out the labels of a zone with one store: the zone's and the store's name, and below them the clock if the band is high enough. */
 function single(
   { header, isCompact }: StageLayout<unknown>,
   { box, isFolded }: Band<unknown>,

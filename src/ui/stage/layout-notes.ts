@@ -6,7 +6,7 @@ import { namedNote, type Note } from '../causes/notes.ts';
 import type { KeyAxis } from './key-axis.ts';
 import type { Line, StageLayout } from './layout.ts';
 
-/** A pill is at least this high. In a lower strip only its icon stands. */
+/** The least height of a note's pill. In a lower strip only the note's icon is shown. */
 const PILL_LEAST_PX = 14;
 const ICON_PX = 13;
 const STEP_PX = 12;
@@ -14,9 +14,12 @@ const STEP_PX = 12;
 export interface PlacedNote {
   readonly note: Note;
   readonly box: Rect;
-  /** '' where there is room only for the icon. */
+  /** The note's text; '' if there is room only for the icon. */
   readonly words: string;
-  /** A link between two rows of stores, from the top down. It passes behind the rows between them, so it has a piece in each strip. */
+  /**
+   * The line of a network link between two rows of stores, from the top down. It passes behind the rows between them, so it has a piece in
+   * each strip.
+   */
   readonly link: Link | null;
 }
 
@@ -25,7 +28,7 @@ export interface Link {
   readonly way: 'up' | 'down' | 'both';
 }
 
-/** Where a process other than a store has its notes, and the words in that place which they must not cover. */
+/** The strip for the notes of a process other than a store, and the labels in it (`taken`) that notes must not cover. */
 export interface Lane {
   readonly process: ProcessId;
   readonly strip: Rect;
@@ -33,8 +36,9 @@ export interface Lane {
 }
 
 /**
- * Notes stand in the strips between the rows of cells: below their store, or between the ends of their link. Those of a capture stand in its
- * lane. Any other goes below the zones with the names of its ends, and so do the words of one that has room only for its icon.
+ * Places the notes about faults and timers in the strips between the rows of cells: below their store, or between the ends of their link. A
+ * capture's notes go in its lane. Any other note goes below the zones, with the names of its ends, as does the text of a note that has room
+ * only for its icon.
  */
 export function layoutNotes(
   notes: readonly Note[],
@@ -49,7 +53,7 @@ export function layoutNotes(
     const [a, b] = ends.map((end) => lineOf(layout, end)?.y);
     return a === undefined || b === undefined ? 0 : Math.abs(a - b);
   };
-  // Long links come first, so that the others keep clear of their lines.
+  // Place the notes of long links first, so that the other notes avoid those links' lines.
   return notes
     .toSorted((a, b) => spanOf(b) - spanOf(a))
     .flatMap((note) => {
@@ -73,7 +77,7 @@ interface Room {
 
 const pillHeight = ({ unit }: StageLayout): number => Math.max(17, 20 * unit);
 
-/** Null if none of the note's ends has a row, or not even its icon has room. */
+/** Places a note at its store or link. Null if none of the note's ends has a row, or not even its icon has room. */
 function inPlace(room: Room, note: Note, named: string): PlacedNote | null {
   const { layout, axis } = room;
   const { header } = layout;
@@ -91,7 +95,7 @@ function inPlace(room: Room, note: Note, named: string): PlacedNote | null {
   );
   const column = axis.columnOf(note.region) ?? { x: header.x, w: 0 };
   const x = isLink ? header.x + header.w : column.x + column.w / 2;
-  // The place names the ends, unless one of them has no row, or shares it.
+  // The note's position shows which processes it is about. Names are added only if one of them has no row, or shares a row.
   const isPlain = rows.every((row) => row?.stores.length === 1) && (isLink || rows.length === 1);
   const placed = put(room, note, isPlain ? note.words : named, strip, x) ?? put(room, note, '', strip, x);
   if (placed === null || !isLink) return placed;
@@ -106,7 +110,10 @@ function inLane(room: Room, note: Note, named: string, lane: Lane | undefined): 
   return put(room, note, isOwn ? note.words : named, lane.strip, lane.strip.x + lane.strip.w);
 }
 
-/** Words have room nowhere. An icon names no process, so it stands in its lane, on a span if nothing is free. */
+/**
+ * Places just the icon of a note whose text fits nowhere. An icon names no process, so it goes in its process's lane, over a span if
+ * nothing is free.
+ */
 function iconOf(room: Room, note: Note, lane: Lane | undefined): PlacedNote | null {
   if (lane === undefined) return put(room, note, '', spareStrip(room.layout), 0);
   const { strip } = lane;
@@ -118,7 +125,7 @@ function iconOf(room: Room, note: Note, lane: Lane | undefined): PlacedNote | nu
   return icon;
 }
 
-/** Takes the free place in a strip that is nearest to `x`. */
+/** Places a note at the free position in a strip that is nearest to `x`, and reserves that space; null if there is no room. */
 function put({ layout, taken }: Room, note: Note, words: string, strip: Rect, x: number): PlacedNote | null {
   const h = words === '' ? ICON_PX : Math.min(pillHeight(layout), strip.h);
   const w = words === '' ? ICON_PX : textWidth(words, labelFont(12, layout.unit, 600)) + 36;
@@ -158,10 +165,10 @@ function stripBelow({ header }: StageLayout, line: Line, next: Line | undefined,
   return rect(header.x + 2, top, header.w - 4, Math.min(mostH, (next?.cellY ?? line.y + line.h) - top));
 }
 
-/** The switch between picture and tide stands at the right end of the strip below the zones. */
+/** The width kept free for the switch between the picture and the resolved-ts view (tide), at the right end of the strip below the zones. */
 const SWITCH_PX = 150;
 
-/** The gap below the zones, or without one the foot of the last zone. */
+/** Returns the free strip below the zones or, if there is none, the bottom edge of the last zone. */
 export function spareStrip({
   bands,
   header,

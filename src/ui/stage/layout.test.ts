@@ -24,7 +24,7 @@ test('the rows of the stage and the plots of its chart lie inside its height and
         const { azs: zones, stores } = testFrame();
         const layout = layoutStage({ zones, stores }, { w, h }, w <= 700, unit, given);
         expect(layout.height).toBeGreaterThanOrEqual(h);
-        // No row is thinner than its words.
+        // No row is lower than its text.
         expect(
           Math.min(...layout.bands.flatMap(({ lines }) => lines.map((line) => line.h))),
         ).toBeGreaterThanOrEqual(13);

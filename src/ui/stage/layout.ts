@@ -15,14 +15,14 @@ import {
 const STORES_MAX = 12;
 const TIDE_LEAST_PX = 46;
 const SUBJECT_LEAST_PX = { usual: 190, tight: 104 };
-/** The two histories, with the cards of a recovery below them. */
+/** The least height of a disaster's picture: the two clusters' histories, with the recovery cards below them. */
 const RECOVERY_LEAST_PX = 270;
-/** A chart below the stage, with the space above it. */
+/** The least height of a chart below the stage, with the space above it. */
 const CHART_LEAST_PX = 136;
-/** Two clusters of four views, with their chart. */
+/** The height that the board of views needs on a phone: two clusters of four views, with their chart. */
 const PHONE_BOARD_PX = 600;
 
-/** The quantity of the main chart. Ids are fixed: they are its `data-chart`. */
+/** The metric that the main chart plots. The ids must not change: they are the chart's `data-chart` attribute. */
 export type ChartId = 'latency' | 'lag' | 'rpo' | 'cross-zone-traffic' | 'view-age';
 
 /** What the stage has to show besides Regions and stores. */
@@ -30,59 +30,59 @@ export interface Parts {
   readonly hasChangefeed: boolean;
   readonly captures: number;
   readonly hasPd: boolean;
-  /** PD is healthy and no part of the story, so its row goes before the stage scrolls. */
+  /** True if PD is healthy and irrelevant to the story, so its row is dropped before the stage would scroll. */
   readonly isPdOptional?: boolean;
-  /** A picture of the story's subject takes the tide's place. */
+  /** True if the story's own picture replaces the resolved-ts view (tide). */
   readonly hasSubject: boolean;
-  /** Transactions are what the run is about, so cells are high enough for their locks. */
+  /** True if the run is about transactions, so cells are made high enough for their locks. */
   readonly hasLocks?: boolean;
-  /** Balances stand below their keys, above the tide. */
+  /** True if account balances are shown below their keys, above the resolved-ts view (tide). */
   readonly hasLedger?: boolean;
   /** The height of the strip of transactions on a page of 1440 × 900; 0 or absent without one. */
   readonly txnStripH?: number;
   /** The zones that have readers. */
   readonly readerZones?: readonly string[];
-  /** The tide is that of the safe ts, and the chart is about reads. */
+  /** True if the resolved-ts view (tide) shows the safe ts, and the chart is about reads. */
   readonly showsReads?: boolean;
-  /** The chart of a design. Beside a tide it gives way to the lag, which shares the tide's scale. */
+  /** The design's own chart. Beside a resolved-ts view (tide), the lag plot is shown instead, since it shares the tide's scale. */
   readonly chart?: ChartId;
-  /** A board takes the place of all rows. */
+  /** True if the board of materialized views replaces all rows of the stage. */
   readonly hasBoard?: boolean;
-  /** It has several clusters. */
+  /** True if the board of materialized views shows several clusters. */
   readonly hasTallBoard?: boolean;
   readonly openZone: string | null;
-  /** The story has a subject, so a switch between its picture and the tide needs a row. */
+  /** True if the story has its own picture, so a row is needed for the switch between the picture and the resolved-ts view (tide). */
   readonly hasSwitch: boolean;
-  /** In a low place it leaves parts out before it scrolls, as in an embed. */
+  /** True if the stage drops parts rather than scroll when it lacks height, as in an embed. */
   readonly shrinks?: boolean;
-  /** A table of results stands below the chart, however few rows the captures have. */
+  /** True if a table of results is shown below the chart, however few rows the captures take. */
   readonly hasTable?: boolean;
-  /** A range is selected, and its table gets room below the chart wherever that stands. */
+  /** True if a time range is selected. Its table then gets room below the chart, wherever the chart is. */
   readonly hasRange?: boolean;
-  /** The upstream cluster is lost, and its servers fold into the row of the switch. */
+  /** True if the upstream cluster is lost. Its servers are then collapsed into the row that holds the view switch. */
   readonly isLost?: boolean;
-  /** Rows and pictures are as low as they can be. */
+  /** True if rows and pictures get their minimum heights. */
   readonly isTight?: boolean;
-  /** Without the rows of the captures and the target. */
+  /** True to hide the rows of the captures and of the changefeed's target. */
   readonly hidesSink?: boolean;
-  /** Without the client and the zones, and without the Regions' names. Hidden rows have no height. */
+  /** `hidesCluster` hides the client and the zones, and `hidesRegions` the Regions' names. Hidden rows have no height. */
   readonly hidesCluster?: boolean;
   readonly hidesRegions?: boolean;
-  /** One part alone, as in an embed; `present` is all but the chart. Null: everything. */
+  /** The only part to show, as in an embed; `present` means all but the chart. Null shows everything. */
   readonly only: StagePart | 'present' | null;
 }
 
-/** What a layout needs of a store. A document has as much as a frame. */
+/** What the layout needs to know of a store. Both a scenario's stores and a frame's have this field. */
 interface Placed {
   readonly az: string;
 }
 
-/** One store, or all stores of a zone that is folded. */
+/** A row of the stage: one store, or all stores of a collapsed zone. */
 export interface Line<S = StoreRow> {
   readonly stores: readonly S[];
   readonly y: number;
   readonly h: number;
-  /** Its cells, which are centred in it. */
+  /** The top of the row's cells, which are vertically centred in the row. */
   readonly cellY: number;
   readonly cellH: number;
 }
@@ -92,67 +92,67 @@ export interface Band<S = StoreRow> {
   readonly box: Rect;
   readonly lines: readonly Line<S>[];
   readonly isFolded: boolean;
-  /** The height of its readers' lane, which lies below its stores; 0 without readers. */
+  /** The height of the zone's lane of readers, below its stores; 0 without readers. */
   readonly readersH: number;
 }
 
 /**
- * Left is the present, by key; right is the past, by time. All rectangles are in CSS pixels from the stage's corner. Those of the left
- * side span the key axis, and their labels stand left of them.
+ * The positions of everything on the stage. The left side shows the present, by key; the right side shows the past, by time. Rectangles are
+ * in CSS pixels from the stage's corner. Those of the left side span the key axis, with their labels to the left.
  */
 export interface StageLayout<S = StoreRow> {
-  /** At least what its rows need. In a lower place the stage scrolls. */
+  /** The stage's height, at least what its rows need. In a lower container the stage scrolls. */
   readonly height: number;
   readonly hasPresent: boolean;
   readonly hasChart: boolean;
-  /** 1 on a page of 1440 × 900. */
+  /** The scale factor of lengths and text: 1 on a page of 1440 × 900. */
   readonly unit: number;
-  /** Labels and cells have room for few words. */
+  /** True if the stage is so narrow that labels and cells use short texts. */
   readonly isCompact: boolean;
   readonly isStacked: boolean;
-  /** Some zone lists several stores. */
+  /** True if some zone has a row for each of several stores. */
   readonly isCrowded: boolean;
   readonly client: Rect;
   readonly pd: Rect | null;
   readonly header: Rect;
   readonly bands: readonly Band<S>[];
   readonly showsReads: boolean;
-  /** What a read of each reader takes and costs; null where there is no room. */
+  /** The row that shows the time and cost of each reader's reads; null if there is no room. */
   readonly readCosts: Rect | null;
   readonly hasLocks: boolean;
-  /** Both lie below the zones, and are as wide as they. */
+  /** The row of account balances. Like `txnStrip`, it lies below the zones and is as wide as they are. */
   readonly ledger: Rect | null;
   readonly txnStrip: Rect | null;
-  /** Its top edge is now. */
+  /** The area of the resolved-ts view (tide), whose top edge is the present time. */
   readonly tide: Rect | null;
   readonly subject: Rect | null;
-  /** The switch between the subject's picture and the tide. */
+  /** The row of the switch between the story's picture and the resolved-ts view (tide). */
   readonly choice: Rect | null;
-  /** The row of the lost servers, which stands for all rows above the picture. */
+  /** The row of the servers lost in a disaster, which replaces all rows above the picture. */
   readonly lost: Rect | null;
   readonly lanes: readonly Rect[];
   readonly target: Rect | null;
   readonly board: Rect | null;
   readonly chart: ChartId;
-  /** Of a design's own quantity: the upper plot, and for the age of views also the lower. Otherwise empty. */
+  /** The plots of a design's own metric: the upper plot, and for the age of views also the lower. Empty for the latency chart. */
   readonly panels: readonly Rect[];
   readonly latency: Rect;
   readonly timeline: Rect;
   readonly lag: Rect | null;
-  /** Above the chart and below it; null where there is no room. */
+  /** The free area above the chart; null if there is no room. `belowChart` is the same below the chart. */
   readonly aboveChart: Rect | null;
   readonly belowChart: Rect | null;
-  /** A row for the buttons of a range, where the plots are too small to hold them. */
+  /** A row for the buttons of a selected time range, present if the plots are too small to hold them. */
   readonly rangeButtons?: Rect;
 }
 
-/** What both sides of the stage are laid out by. */
+/** The available space and the scale from which both sides of the stage are laid out. */
 export interface Room extends Size, Pick<StageLayout, 'isCompact' | 'isStacked' | 'isCrowded'> {
-  /** The width of the left side. */
+  /** The width of the stage's left side, without a chart beside it. */
   readonly stageW: number;
   /** The height that a chart below the stage takes from it; 0 for a chart beside it. */
   readonly chartH: number;
-  /** A length that grows with the page, and is at least `least`. */
+  /** Scales a length with the page, to no less than `least` pixels. */
   readonly px: (size: number, least: number) => number;
 }
 
@@ -184,7 +184,7 @@ function fitStage<S extends Placed>(
   const unit = unitOf(size, pageUnit, parts);
   if (parts.hasBoard === true) return layoutBoard(size, isPhone, unit, parts);
   let layout = layoutParts(cluster, size, isPhone, unit, parts);
-  // A phone scrolls with ease, and PD must stay within reach there.
+  // A phone keeps PD's row and the full row heights: scrolling is easy there, and PD must stay reachable.
   if (!isPhone && (layout.height > size.h || isTideSqueezed(layout))) {
     const hasPd = parts.hasPd && parts.isPdOptional !== true;
     const smaller = [{ hasPd }, { hasPd, isTight: true }].map((less) =>
@@ -203,7 +203,7 @@ function fitStage<S extends Placed>(
   return layout;
 }
 
-/** A picture that stands alone takes its scale from its own room. */
+/** Returns the stage's scale factor. A picture shown alone is scaled to its own size, if that gives more than the page's factor. */
 function unitOf({ w, h }: Size, pageUnit: number, { hidesCluster, only }: Parts): number {
   return hidesCluster === true && only !== null ? Math.max(pageUnit, Math.min(w / 1_000, h / 330)) : pageUnit;
 }
@@ -216,7 +216,10 @@ function isTideSqueezed({ txnStrip, tide, unit }: StageLayout<unknown>): boolean
   return txnStrip !== null && tide !== null && tide.h < 170 * unit;
 }
 
-/** The board has all the room that the chart leaves, and scrolls by itself. On a phone that has little, the chart goes. */
+/**
+ * Lays out the board of materialized views, which takes all the room that the chart leaves and scrolls by itself. On a low phone screen the
+ * chart is dropped.
+ */
 function layoutBoard<S extends Placed>(
   size: Size,
   isPhone: boolean,
@@ -235,7 +238,7 @@ function layoutBoard<S extends Placed>(
     txnStripH: 0,
     only: isLow ? 'present' : parts.only,
   } as const;
-  // On a phone the chart scrolls before the board does.
+  // On a phone, let the chart scroll out of sight rather than shrink the board until the board scrolls.
   const h =
     isPhone && !isLow && parts.only === null && parts.shrinks !== true
       ? Math.max(size.h, PHONE_BOARD_PX)
@@ -249,7 +252,10 @@ function layoutBoard<S extends Placed>(
   return { ...layout, hasPresent: false, aboveChart: null, board };
 }
 
-/** First the chart below the stage goes, then the sink's rows, then the tide. The zones and a subject's picture stay. */
+/**
+ * Returns ever smaller sets of parts to try: without the chart below the stage, then without the sink's rows, then without the resolved-ts
+ * view (tide). The zones and the story's picture stay.
+ */
 function fewerParts(parts: Parts, isPhone: boolean): readonly Parts[] {
   const withoutChart: Parts = { ...parts, only: parts.only ?? (isPhone ? 'present' : null) };
   const withoutSink = { ...withoutChart, hidesSink: true };
@@ -314,7 +320,7 @@ function hasSink({ hasChangefeed, hidesSink = false }: Parts): boolean {
   return hasChangefeed && !hidesSink;
 }
 
-/** Room for the pills, and above them for the first stretch of a read's way. */
+/** Returns the height of a zone's lane of readers: room for their pills, and above those for the start of a read's path. */
 function readersHeight({ px }: Pick<Room, 'px'>, { hasReaders }: Group): number {
   return hasReaders ? px(62, 44) : 0;
 }
@@ -330,7 +336,7 @@ function fixedHeights({ px, isStacked }: Pick<Room, 'px' | 'isStacked'>, parts: 
   const gaps = { switched: px(30, 28), plain: isStacked ? 10 : px(28, 22) };
   const { hasLedger = false, txnStripH = 0 } = parts;
   const sinkH = hasSink(parts) ? px(10, 4) + captures * laneH + px(12, 4) + targetH : 0;
-  // Beside a tide, the table has only the height of the rows below that.
+  // Beside the resolved-ts view (tide), the table gets only the height of the rows below the tide, so those rows must be high enough.
   const tableH = isShared && !hasSubject && !isStacked ? leastTableHeight(parts) : 0;
   return {
     ledgerH: hasLedger ? px(txnStripH === 0 ? 84 : 66, 62) : 0,
@@ -351,7 +357,7 @@ function topHeights(px: Room['px'], { hidesCluster, hidesRegions, hasPd, isLost 
   return { clientH, headerH, top: isLost === true ? -2 : clientH * (hasPd ? 2 : 1) + headerH };
 }
 
-/** No row gets thinner than its words. */
+/** Returns the least total height of the zones, at which no row is lower than its text. */
 function leastZonesHeight(
   room: Pick<Room, 'isCrowded' | 'px'>,
   groups: readonly Group[],
@@ -372,7 +378,10 @@ function leastHeight(room: Omit<Room, 'h' | 'chartH'>, groups: readonly Group[],
   );
 }
 
-/** The safe ts has a second surface, and the line of stale reads. Locks lie above the surface. */
+/**
+ * Returns the least height of the resolved-ts view (tide). A safe ts adds a second level and the line of stale reads, and locks need room
+ * above the level.
+ */
 function leastTideHeight({ showsReads = false, hasLocks = false }: Parts): number {
   if (showsReads) return 2 * TIDE_LEAST_PX;
   return hasLocks ? 1.5 * TIDE_LEAST_PX : TIDE_LEAST_PX;
@@ -437,7 +446,7 @@ function labelWidth({ isCompact, isCrowded, px }: Room, { hasSubject, hasLocks =
   return isCrowded ? px(214, 180) : px(196, 172);
 }
 
-/** A share of the free height, and no more than the rows of stores can use. */
+/** Returns the height of the zones: a share of the free height, and no more than the rows of stores can use. */
 function zonesHeight(room: Room, groups: readonly Group[], parts: Parts, free: number): number {
   const { isCrowded, px } = room;
   const count = groups.reduce((sum, { lines }) => sum + lines.length, 0);
@@ -520,7 +529,7 @@ export function titleRiseOf({ unit }: StageLayout): number {
   return Math.round(Math.max(22, 32 * unit)) / 2;
 }
 
-/** Each member's share of PD's row; empty without that row. */
+/** Returns each PD member with its box in PD's row; empty if that row is not shown. */
 export function pdMemberBoxes(
   { pd, unit }: StageLayout,
   { processes }: Frame,

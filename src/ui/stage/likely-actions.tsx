@@ -27,18 +27,21 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** A row of buttons beside what was clicked. It is no menu: it leaves the focus where it is, and the next click may go to a verb. */
+/**
+ * A row of buttons for the likeliest actions, beside the clicked element. Unlike a menu it leaves the focus where it is, and the next click
+ * may go to a main action button (verb).
+ */
 export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
   const page = usePage();
   const { controller, store } = page;
   const { frame, hasDock } = useUi(({ shown, embed }) => ({ frame: shown, hasDock: embed === null }));
   const judged = useJudged(useMemo(() => (frame === null ? [] : offersFor(frame, target)), [frame, target]));
-  // The verdicts choose the buttons, so the row waits for them.
+  // The buttons depend on the engine's verdicts on which actions are possible, so render nothing until those arrive.
   if (frame === null || judged === null) return null;
   const offers = likelyOffers(frame, judged);
   const verbs = verbsAbout(target, store.getState());
   const splitAt = judged.find((offer) => !isReady(offer) && offer.action.do === 'splitRegion');
-  // A phone, and a subject's picture, have no other room for it.
+  // Show a capture's zone here: a phone, and a story's picture, have no other room for it.
   const zone = frame.captures.find(({ process }) => refTo.process(process) === target)?.az;
   if (offers.length === 0 && splitAt === undefined && !hasDock) return null;
   const closing = (act: () => unknown) => () => {
@@ -58,7 +61,7 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
           collisionPadding={6}
           onOpenAutoFocus={(event) => event.preventDefault()}
           onInteractOutside={(event) => {
-            // A second click on the spot opens its menu.
+            // A second click on the same stage element opens its menu, and must not count as a click outside.
             if (event.target instanceof Node && spot.contains(event.target)) event.preventDefault();
           }}
         >
@@ -108,7 +111,7 @@ export function LikelyActions({ target, name, spot, onMore, onClose }: Props) {
   );
 }
 
-/** The client has its own verbs, and a Region has those of the main buttons that act on it. */
+/** Returns the action buttons (verbs) for a stage element: the client's own, or the main buttons that act on a Region. */
 function verbsAbout(target: EntityRef, state: UiState): readonly Verb[] {
   if (target === CLIENT_REF) return clientVerbsIn(state).filter((verb) => !isDisabled(verb));
   const region = regionOf(target);

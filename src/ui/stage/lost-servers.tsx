@@ -6,7 +6,7 @@ import { say } from '../strings/index.ts';
 import { CaptureRows } from './capture-rows.tsx';
 import { place, Spot, type RowProps } from './spot.tsx';
 
-/** The room of the switch at the row's end. */
+/** The width kept free for the view switch at the end of the row. */
 const SWITCH_PX = 190;
 
 /** After a disaster: the upstream servers in one row, and the target. */

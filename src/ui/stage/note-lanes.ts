@@ -8,13 +8,13 @@ import { extentOf } from './scene.ts';
 import type { RowProps } from './spot.tsx';
 import { spansAt } from '../subjects/spans.ts';
 
-/** A span's words stand in its middle, and are at most this wide. */
+/** The greatest width of a span's label, which is centred in the span. */
 const WORDS_PX = 170;
 const GAP_WORDS_PX = 240;
-/** The button that restarts a capture. */
+/** The width of the button that restarts a capture. */
 const MEND_PX = 90;
 
-/** The lanes of the captures: those below the tide, or those of the picture of spans. */
+/** Returns the captures' lanes in which notes may be placed: those below the resolved-ts view (tide), or those of the picture of spans. */
 export function noteLanesOf(props: RowProps): Lane[] {
   const { layout, frame, shown, changefeed } = props;
   const { subject } = layout;

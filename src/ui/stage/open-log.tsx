@@ -14,7 +14,7 @@ import type { Column } from './key-axis.ts';
 import { place } from './spot.tsx';
 import type { RowProps } from './spot.tsx';
 
-/** A Region's log, right of its cells. Above each entry stands its index, or that a client was told OK. */
+/** A Region's Raft log, to the right of its cells. Above each entry is its index, and a mark if a client was told OK. */
 export function OpenLog({
   openLog,
   column,
@@ -99,7 +99,10 @@ export function backlogsOf(late: readonly PeerRow[], column: Column, { bands }: 
   });
 }
 
-/** A store that has long been silent is in none of the newest records, but the frame knows where its log ends. */
+/**
+ * Returns a replica's row of the log. A store that has long been silent is in none of the newest trace records, so the end of its log is
+ * taken from the frame.
+ */
 function rowOf({ rows, indexes }: LogPicture, { store, role, last, commit }: PeerRow): LogRow {
   const row = rows.find((each) => each.store === store);
   if (row !== undefined && row.last > 0) return { ...row, commit: row.commit || commit };

@@ -10,10 +10,10 @@ import { layoutLabels } from './layout-labels.ts';
 import type { StageLayout } from './layout.ts';
 import { place } from './spot.tsx';
 
-/** Beyond this the Regions are one bar. */
+/** With more Regions than this, the placeholder stage draws them as one bar. */
 const COLUMNS_MAX = 16;
 
-/** The stage as the document describes it, while its run is computed. It has names and empty shapes, and claims nothing. */
+/** A placeholder for the stage, drawn from the scenario while the run is computed. It has names and empty shapes, but no state. */
 export function Outline({
   layout,
   scenario,

@@ -10,7 +10,10 @@ import { arrowhead } from './paint-writes.ts';
 import { faded, upright } from '../base/pen.ts';
 import type { PaintContext } from './scene.ts';
 
-/** Regions that are too many for a cell each: a bin is the darker the more of them its row leads, and blue where most hibernate. */
+/**
+ * Paints the bins into which Regions are grouped when they are too many for a cell each. A bin is darker the more of its Regions the row's
+ * stores lead, and blue if most hibernate.
+ */
 export function paintBins(context: PaintContext): void {
   const { ctx, colours, layout, axis, frame } = context;
   const bins = axis.columns.filter(({ isBin }) => isBin);
@@ -41,7 +44,7 @@ export function paintBins(context: PaintContext): void {
   }
 }
 
-/** Of a bin's Regions: how many the stores hold, and how many of those they lead, have no leader, and hibernate. */
+/** Counts the Regions of a bin that the stores hold, and how many of those are led by the stores, have no leader, or hibernate. */
 function tally(
   ids: readonly RegionId[],
   regions: ReadonlyMap<RegionId, RegionRow>,
@@ -60,7 +63,7 @@ function tally(
   return counts;
 }
 
-/** The cut of a split, the seam that a merge closed, and the way that a leader went. */
+/** Paints the boundary that a split added, the boundary that a merge removed, and the arrow of a leader transfer. */
 export function paintHighlights(context: PaintContext): void {
   const { narrative, layout, axis, colours, isMarked } = context;
   if (!isMarked) return;

@@ -11,13 +11,13 @@ import { cellsOf } from './key-axis.ts';
 
 /** With more columns than this, only the chosen Region shows its heartbeats. */
 const QUIET_ABOVE = 12;
-/** Among bins, more arrows than this are noise. */
+/** Beyond this many arrows, only the chosen Region's messages are painted: more would be noise. */
 const ARROWS_MAX = 60;
 const TAIL_POINTS = 10;
 
 export interface PaintedArrow {
   readonly arrow: Arrow;
-  /** Its route, from 0 to 1, and how far along that its head is. */
+  /** Returns the point at a fraction (0 to 1) of the arrow's route. `progress` is the fraction that its head has reached. */
   readonly at: (share: number) => Point;
   readonly progress: number;
   readonly columnW: number;
@@ -32,11 +32,11 @@ export function paintMessages(context: PaintContext, arrows: readonly Arrow[]): 
     for (const { process } of line.stores) lines.set(process, line);
   const dead = new Set(frame.stores.flatMap(({ process, health }) => (health === 'down' ? [process] : [])));
   const named = new Set<string | number>();
-  // Marks matter more than the heartbeats and the names that would cross them.
+  // Marks for timers, quorum rounds and faults take precedence over the heartbeat arrows and message names that would cross them.
   const marked = new Set([...frame.timers, ...frame.rounds].map(({ region }) => region));
   const hasMarks = frame.faults.length + marked.size > 0;
   const painted: PaintedArrow[] = [];
-  // Left to right, so that a name stays with one column while its message flies.
+  // Paint from left to right, so that a name stays with one column while its message flies.
   const placed = arrows.flatMap((arrow) => {
     const column = axis.columnOf(arrow.region);
     return column === undefined ? [] : [{ arrow, column }];
@@ -75,7 +75,10 @@ function progressOf({ state }: PaintContext, { progress }: Arrow, least: number)
   return state.reducedMotion ? 0.92 : Math.min(1, least + (1 - least) * progress);
 }
 
-/** Neighbours are joined straight. A longer way bows around the cells between, requests on the left and replies on the right. */
+/**
+ * Returns an arrow's route. Neighbouring rows are joined by a straight line. A longer route curves around the cells between, requests on
+ * the left and replies on the right.
+ */
 function routeOf(
   { layout }: PaintContext,
   { x, w }: { x: number; w: number },
@@ -87,14 +90,14 @@ function routeOf(
   const [y0, y1] = isDown ? [from.cellY + from.cellH, to.cellY - 2] : [from.cellY, to.cellY + to.cellH + 2];
   const isShort = Math.abs(to.y - from.y) < 1.5 * Math.max(from.h, to.h);
   const side = reply ? 1 : -1;
-  // Among many rows nothing bows; the longer a way is, the further from the middle it runs.
+  // With many rows, arrows do not curve; the longer a route is, the further from the column's middle it runs.
   const aside = layout.isCrowded ? Math.min(0.4, Math.abs(to.y - from.y) / (1.2 * layout.height)) : 0.2;
   const x0 = x + w / 2 + (isShort ? 0 : side * w * aside);
   const bow = isShort || layout.isCrowded ? 0 : side * Math.min(w * 0.22, 24 * layout.unit);
   // An arrow begins with its head clear of the sender's cell.
   const least = Math.min(0.6, (16 * layout.unit) / Math.abs(y1 - y0));
   return {
-    // A name stands between two cells, and must not lie on their words.
+    // A message's name is drawn between two cells, and must not cover their text.
     hasRoomForName: isShort && !layout.isCompact && w > 70 && Math.abs(y1 - y0) >= 11,
     least,
     at: (share: number): Point => ({ x: x0 + bow * 4 * share * (1 - share), y: y0 + (y1 - y0) * share }),
@@ -115,7 +118,7 @@ function paintArrow(
       ? colours.accent
       : { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[kind];
   const usual = Math.max(4, (layout.isCrowded ? 4.5 : 6.5) * layout.unit) * (kind === 'heartbeat' ? 0.75 : 1);
-  // Between rows that are close, a head must not reach into the words of a cell.
+  // Between close rows, an arrowhead must not reach into a cell's text.
   const size = clamp(Math.abs(at(1).y - at(0).y) / 2, 2.6, usual);
   const [start, head] = [at(0), at(progress)];
   const fade = ctx.createLinearGradient(start.x, start.y, head.x, head.y);
@@ -139,7 +142,7 @@ function paintArrow(
     const { x, y } = at(1);
     paintStop(context, { x, y: y + Math.sign(y - start.y) * 2.2 * size }, size * 0.7, arrow.doomed);
   } else if (arrow.refused === true) {
-    // It runs into a bar: it arrives, and is turned away.
+    // A refused message runs into a bar: it arrives, and is turned away.
     const { x, y } = at(1);
     level(context, x - 1.6 * usual, x + 1.6 * usual, y, { colour, width: 3 });
   }
@@ -164,7 +167,7 @@ function paintStop(context: PaintContext, { x, y }: Point, radius: number, isLos
   }
 }
 
-/** Its tip is at the origin, and it points along x. */
+/** Paints an arrowhead with its tip at the origin, pointing along the x axis. */
 function paintHead(context: PaintContext, { label }: Arrow, size: number, colour: string): void {
   const { ctx, colours } = context;
   const kind = kindOf(label);

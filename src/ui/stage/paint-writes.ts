@@ -7,10 +7,10 @@ import { dot, faded, trace, upright, write } from '../base/pen.ts';
 import { xOfWrite } from './scene.ts';
 import type { PaintContext } from './scene.ts';
 
-/** More falling dots than this would be a curtain. */
+/** At most this many writes are drawn as falling dots at once; more would blur together. */
 const FALLING_MAX = 14;
 
-/** Writes leave the client, and rows leave the captures for their target. Both take a moment, and are drawn for longer. */
+/** Paints writes leaving the client, and rows leaving the captures for their target. Both are drawn for longer than they really take. */
 export function paintTraffic(context: PaintContext): void {
   const { state, layout, axis, colours, frame, now, rate } = context;
   if (state.journal === null) return;
@@ -23,7 +23,7 @@ export function paintTraffic(context: PaintContext): void {
   const frozen = frozenRegions(frame).flatMap((region) => axis.columnOf(region) ?? []);
   for (const each of state.journal.writes.slice(-FALLING_MAX).filter(isFalling)) {
     const x = xOfWrite(each, axis);
-    // A dot outlasts its write, and would seem to enter a Region that has frozen since.
+    // A write's dot is drawn for longer than the write takes, and would seem to enter a Region that has since frozen for a merge.
     if (each.outcome === 'acked' && frozen.some((column) => x >= column.x && x < column.x + column.w))
       continue;
     const y = client.y + client.h * (0.25 + 0.75 * progressOf(each.at));
@@ -42,7 +42,10 @@ export function paintTraffic(context: PaintContext): void {
   }
 }
 
-/** The followed write's thread down the key axis, as far as it has come. `tideY` is where it has sunk to. */
+/**
+ * Paints the followed write as a vertical line at its key, as far as the write has got. `tideY` is its position in the resolved-ts view
+ * (tide).
+ */
 export function paintFollowed(context: PaintContext, tideY: number | null): void {
   const { narrative, layout, axis, colours, frame, now } = context;
   const { followed } = narrative;
@@ -80,13 +83,13 @@ export function paintFollowed(context: PaintContext, tideY: number | null): void
     paintSunk(context, { x, y: tideY }, has(followed.resolvedAt));
 }
 
-/** The followed write in the tide. It is hollow until the resolved ts has passed it. */
+/** Paints the followed write as a dot in the resolved-ts view (tide). The dot is hollow until the resolved ts has passed the write. */
 function paintSunk(context: PaintContext, at: Point, isResolved: boolean): void {
   const { accent, accentSoft, panel } = context.colours;
   dot(context, at, 10, accentSoft);
   if (isResolved) dot(context, at, 5, accent, panel);
   else dot(context, at, 5, panel, accent);
-  // Beside a test write, the words would cross the line of the split.
+  // A test write gets no label, which would cross the line of the split.
   if (!context.layout.isCompact && context.narrative.followed?.isTest !== true)
     write(context, say.story.stage.hereNow, at.x + 15, at.y + 8, { colour: accent, weight: 600 });
 }

@@ -15,31 +15,31 @@ import type { Cast, DrawnTxn } from '../subjects/transactions.ts';
 import type { Composition } from '../state/composition.ts';
 import type { Rect } from '../base/geometry.ts';
 
-/** What React has worked out, a few times a second. The canvas adds what moves. */
+/** The stage's state as React computes it, a few times a second. The canvas adds the animated parts. */
 export interface Scene extends Composition {
   readonly layout: StageLayout;
   readonly axis: KeyAxis;
   readonly narrative: Narrative;
   readonly chosen: RegionRow | undefined;
-  /** The lag of the shown changefeed. The chart prints it too, so that chart and bar agree during play. */
+  /** The lag of the shown changefeed. The chart prints this same value, so that it agrees with the target's bar during playback. */
   readonly lagUs?: number | null;
   /** Locks that hold a safe ts back, and are marked in their cells. */
   readonly readLocks?: readonly Lock[] | undefined;
-  /** Absent in a run without transactions. */
+  /** The transactions to draw; absent in a run without transactions. */
   readonly txns?: TxnScene | undefined;
-  /** The episode is recent enough to be marked. */
+  /** True if the latest episode is recent enough for its effects to be highlighted. */
   readonly isMarked: boolean;
-  /** Cells show their term, commit index and election timer, and the tide its locks and newest writes. */
+  /** True if cells show their term, commit index and election timer, and the resolved-ts view (tide) shows locks and the newest writes. */
   readonly hasDetail: boolean;
 }
 
 export interface TxnScene extends Pick<Cast, 'lives' | 'followed' | 'names'> {
   readonly drawn: readonly DrawnTxn[];
-  /** What their locks cover of each replica's cell, from left to right. */
+  /** For each replica's cell, the x ranges that the transactions' locks cover. */
   readonly taken: ReadonlyMap<EntityRef, readonly (readonly [number, number])[]>;
   /** The followed transaction's rows that are with a capture, from left to right. */
   readonly carried: readonly { readonly x: number; readonly isCommitted: boolean }[];
-  /** What the target has of the followed transaction; null where that is not told. */
+  /** Text about how much of the followed transaction the changefeed's target has; null if that is not shown. */
   readonly atTarget: string | null;
 }
 
@@ -61,10 +61,10 @@ export function curveOf(
   return lags?.find((curve) => curve.changefeed === changefeed);
 }
 
-/** The worst lag of the shown changefeed, while the episode that caused it is marked; else null. */
+/** Returns the worst lag of the shown changefeed in µs, while the episode that caused it is highlighted; else null. */
 export function worstLagOf({ state, narrative, isMarked, changefeed, now }: PaintContext): number | null {
   const { experiment } = state;
-  // After a seek back, the experiment knows what is yet to happen.
+  // After a seek back, the experiment has results from beyond the playhead, which must not be shown yet.
   const effect =
     isMarked && narrative.compares && experiment !== null && now >= (experiment.closedAt ?? Infinity)
       ? effectOn(experiment, 'lag', changefeed)
@@ -76,7 +76,7 @@ export function xOfWrite({ key }: { readonly key: string }, axis: KeyAxis): numb
   return axis.xOfRow(key);
 }
 
-/** Both ends of a span, from the words in which a frame has them. */
+/** Returns the x coordinates of both ends of a span, from its start and end keys in their display form. */
 export function extentOf(
   { startWords, endWords }: { readonly startWords: string; readonly endWords: string },
   { axis, layout }: Pick<Scene, 'axis' | 'layout'>,

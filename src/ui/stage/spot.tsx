@@ -13,7 +13,7 @@ import type { Verb } from '../narration/verbs.ts';
 
 const LikelyActions = late(async () => (await import('./likely-actions.tsx')).LikelyActions);
 
-/** What each row of the stage is given. */
+/** The props that every row of the stage receives. */
 export interface RowProps extends Scene {
   readonly state: UiState;
   readonly frame: Frame;
@@ -37,15 +37,18 @@ interface SpotProps {
   readonly isPreviewed?: boolean;
   /** The stage is one stop of the Tab key; the arrow keys move within it. */
   readonly isTabStop?: boolean;
-  /** No verb works on it, so the first click opens its menu. */
+  /** True if the first click opens the element's menu, because no main action button (verb) works on the element. */
   readonly opensAtOnce?: boolean;
-  /** A click shows its likeliest actions beside it. */
+  /** True if a click shows the element's likeliest actions beside it. */
   readonly hasActions?: boolean;
   readonly onChoose?: (() => void) | undefined;
   readonly children?: ReactNode;
 }
 
-/** Something on the stage that can be chosen. A click selects it for the verbs, and a second click opens all that can be done to it. */
+/**
+ * A selectable element of the stage. A click selects it as the target of the action buttons (verbs), and a second click opens its menu of
+ * all actions.
+ */
 export function Spot({ box, ...props }: SpotProps) {
   const { store } = usePage();
   return (
@@ -60,7 +63,10 @@ export function Spot({ box, ...props }: SpotProps) {
   );
 }
 
-/** Most spots do not change from one moment to the next. Their props are plain values, so React can skip them. */
+/**
+ * The memoised button of a stage element. Most elements do not change between frames, and their props are plain values, so React can skip
+ * them.
+ */
 const SpotButton = memo(function SpotButton({
   target,
   name,
@@ -100,7 +106,7 @@ const SpotButton = memo(function SpotButton({
         onClick={({ currentTarget, detail }) => {
           onChoose?.();
           controller.select(target);
-          // The keyboard, whose clicks have no `detail`, is better served by the menu.
+          // A keyboard click (`detail` is 0) skips the row of likely actions, since the menu suits the keyboard better.
           const showsActions = hasActions && detail > 0 && opened === null;
           setOpened(showsActions ? currentTarget : null);
           if (!showsActions && (isSelected || opensAtOnce)) openMenuOf(currentTarget);
@@ -140,7 +146,7 @@ const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, 1],
 };
 
-/** An arrow key moves the focus to the nearest spot in its direction. */
+/** Handles an arrow key by moving the focus to the nearest stage element in that direction. */
 export function moveFocus(event: KeyboardEvent): void {
   const { target, currentTarget } = event;
   const direction = DIRECTIONS[event.key];

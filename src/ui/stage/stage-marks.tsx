@@ -27,10 +27,10 @@ const ICONS = {
 };
 const KEY_PX = 270;
 const KEY_WITH_STRIPES_PX = 330;
-/** The room of the button that reconnects a zone. */
+/** The size kept free for the button that reconnects a zone. */
 const RECONNECT_PX = { w: 160, h: 22 };
 
-/** The marks that do not stand in a cell: an open log, faults, and the timers of processes that have no cell. */
+/** The stage's marks outside the cells: an open Raft log, faults, and the timers of processes that have no cell. */
 export function StageMarks(props: RowProps) {
   const { layout, axis, frame, state } = props;
   const withIds = useRealIds();

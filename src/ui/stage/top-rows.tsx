@@ -63,7 +63,7 @@ function AboveZones(props: RowProps) {
   );
 }
 
-/** What the axis is; or, once a Region is selected, the button that opens and closes its log. */
+/** The label of the key axis; or, once a Region is selected, the button that opens and closes that Region's log. */
 function AxisName({ layout, frame, axis, state }: RowProps) {
   const pinnedLog = frame.regions.some(({ id }) => id === state.pinnedLog) ? state.pinnedLog : null;
   const { store } = usePage();
@@ -84,7 +84,7 @@ function AxisName({ layout, frame, axis, state }: RowProps) {
   return <small className="truncate">{words.keys(upstreamRegions(frame.regions).length)}</small>;
 }
 
-/** The Regions that have a column of their own. Where numbers would touch, those that matter most are written. */
+/** Returns the headers of the Regions that have their own column. If their numbers would overlap, only the most important are shown. */
 function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenario, state }: RowProps) {
   const typed = state.commands.flatMap((command) =>
     command.do === 'splitRegion' ? (command.key ?? []) : [],
@@ -102,7 +102,7 @@ function headsOf({ layout, frame, axis, chosen, lit, narrative, isMarked, scenar
     const isRegular = column.w >= w && (axis.columns.length <= 16 || index % 5 === 0 || region.leader === 0);
     const rank = [isNamed, isChosen, isRegular].indexOf(true);
     const [typedKey, nextKey] = [column, axis.columns[index + 1]].map(typedKeyOf);
-    // The number stands in the middle, so the longer key takes its room from both sides.
+    // The Region's number is centred, so the longer of its two boundary keys takes room from both sides.
     const keysW = Math.max(...[typedKey, nextKey].map((key) => textWidth(key ?? '', keyFont(layout.unit))));
     const x = column.x + column.w / 2;
     return { column, index, region, id, isNew, isNamed, isChosen, rank, x, w, typedKey, keysW };
@@ -156,7 +156,10 @@ function Head({ head, layout, axis, previewed, txns, hidden }: RowProps & { head
   );
 }
 
-/** The key between two columns. One that a command named is cut to fit; any other is written only if it is short and has room. */
+/**
+ * The label of the boundary key between two columns. A key that a command named is shortened to fit; any other is shown only if it is short
+ * and has room.
+ */
 function Boundary({
   before,
   head,
@@ -186,7 +189,10 @@ function Boundary({
   );
 }
 
-/** Above each Region the writes that wait for it. Where there is room, also the followed write with its timestamp, or that the Region is frozen. */
+/**
+ * The pills above the Regions, which count the waiting writes. If there is room, a pill also shows the followed write with its timestamp,
+ * or that a Region is frozen.
+ */
 function Pills({ state, frame, layout, axis, narrative }: RowProps) {
   const { journal, cursor } = state;
   const { client, isCompact, unit } = layout;

@@ -23,7 +23,7 @@ const RECORDS: readonly TraceRecord[] = [2, 3, 2, 3, 2].map((region, n) => ({
   event: { kind: 'region.split-proposed', region, store: 1, splitKey: 'm', newRegion: 9 },
 }));
 
-/** Answers as the engine does, from a few records. */
+/** A fake engine that answers trace queries from a few records. */
 function engine(oldestKept = 0) {
   return {
     trace: (query: TraceFilter): Promise<TraceWindow> => {

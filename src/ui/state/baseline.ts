@@ -13,18 +13,24 @@ import { framedLesson, type Lesson } from './lesson.ts';
 import { pointedPane } from './pointed-pane.ts';
 
 const BUDGET_MS = 150;
-/** With fewer cores, a long seek needs the processor for itself: the page, its compiler and its collector want some too. */
+/**
+ * The cores needed to compute the baseline during a long seek. With fewer, the seek needs the processor: the page, its JIT compiler and its
+ * garbage collector need some too.
+ */
 const CORES_FOR_BOTH = 4;
-/** While the run plays, its baseline is always a little behind. Beyond this, as after a seek, the two are not compared. */
+/**
+ * During playback the baseline run is always a little behind. If it is further off than this, as after a seek, the two runs are not
+ * compared.
+ */
 const IN_STEP_US = 1_000_000;
 
-/** Null while the baseline is catching up. */
+/** Returns the comparison of the run with its baseline; null while the baseline is catching up. */
 export function comparedNow({ comparison, shown, rate }: UiState): Compared | null {
   const behindUs = Math.abs((shown?.at ?? 0) - (comparison?.own.frame.at ?? -Infinity));
   return behindUs < IN_STEP_US * Math.max(1, rate) ? comparison : null;
 }
 
-/** What a comparison is made from. It is made again when any of this changes. */
+/** The inputs of a comparison with the baseline, which is made again when any of them changes. */
 type Wanted = Pick<UiState, 'commands' | 'shown'> & {
   readonly design: DesignId;
   readonly scenario: ScenarioDoc;
@@ -33,7 +39,7 @@ type Wanted = Pick<UiState, 'commands' | 'shown'> & {
   readonly headsFor: SimTime | null;
 };
 
-/** In a lesson, only the chart and ribbons can show the baseline. */
+/** True if the page can show the baseline. In a lesson, only the chart and the traffic ribbons can. */
 function drawsBaseline(state: Pick<UiState, 'lesson'>, design: DesignId): boolean {
   const lesson = framedLesson(state);
   if (lesson === null || pointedPane(state) === 'chart') return true;
@@ -51,10 +57,10 @@ function wantedBy(state: UiState): Wanted | null {
   const { scenario, commands, shown, episode, cursor, phase, pendingSeek } = state;
   const design = designOf(scenario);
   if (scenario === null || design === null || phase !== 'ready') return null;
-  // Only the picture of follower replication needs a baseline in a trade-off.
+  // While a trade-off is open, only the picture of follower replication needs a baseline.
   if (state.tradeOff !== null && design !== 'follower-replication') return null;
   if (!drawsBaseline(state, design)) return null;
-  // What a disaster costs does not count from a click.
+  // The undo design's metrics, which are about a disaster, are measured from time 0 and not from a click.
   const isSinceClick = design !== 'undo' && episode?.isMine === true && cursor < markedUntil(state);
   const from = isSinceClick ? episode.from : 0;
   return { design, scenario, commands, shown, from, headsFor: pendingSeek?.to ?? null };
@@ -69,7 +75,7 @@ function isSame(a: Wanted | null, b: Wanted | null): boolean {
 /** Keeps a design's baseline at the moment that the page shows, in a worker of its own, and measures both runs there. */
 export class BaselineTracker {
   private done: Wanted | null = null;
-  /** The run's commands for which the spare engine has a baseline. */
+  /** The commands of the run whose baseline is loaded in the spare engine. */
   private loadedFor: Wanted['commands'] | null = null;
 
   constructor(
@@ -79,7 +85,7 @@ export class BaselineTracker {
     page.store.signal.addEventListener('abort', () => spare?.close());
   }
 
-  /** Call after every change of the store. */
+  /** Brings the baseline up to date if needed. Call this after every change of the store. */
   follow(): void {
     const { store } = this.page;
     const state = store.getState();
@@ -99,7 +105,7 @@ export class BaselineTracker {
     while (this.isDue(store.getState())) {
       const wanted = wantedBy(store.getState());
       if (wanted === null) this.closeSpare();
-      // The page's own run goes on without a baseline whose worker has crashed.
+      // If the baseline's worker crashes, the page's own run goes on without a baseline.
       const comparison = wanted && (await this.compare(wanted).catch(() => this.closeSpare()));
       if (comparison === 'behind') continue;
       this.done = wanted;
@@ -127,7 +133,10 @@ export class BaselineTracker {
     return { design, own, baseline: { scenario: other, frame: there, summary, series } };
   }
 
-  /** A click keeps what was computed before it. Null if the baseline is no valid document. */
+  /**
+   * Returns the spare engine with the baseline loaded; null if the baseline is not a valid document. After a click, what was computed
+   * before the click is reused.
+   */
   private async engineWith(
     baseline: ScenarioDoc,
     commands: Wanted['commands'],

@@ -4,13 +4,13 @@ import { clamp } from '../base/geometry.ts';
 import { designOf } from '../../scenario/library/design-of.ts';
 import type { UiState } from './store.ts';
 
-/** The chart shows what this much of the viewer's time has played, at the story's own speed. */
+/** The chart's window covers this much real time of playback, at the story's own speed. */
 const VIEWER_US = 12 * US_PER_S;
-/** The quantity of a design moves with barriers, syncpoints and leases, so its chart needs this much to show a pattern. */
+/** The simulated time that a design's chart needs to show a pattern, since its metric moves with barriers, syncpoints and leases. */
 const DESIGN_US = 12 * US_PER_S;
-/** Series cover this much, unless the chart shows the whole run. */
+/** The simulated time that fetched series cover, unless the chart shows the whole run. */
 const SERIES_US = 60 * US_PER_S;
-/** Right of the playhead stand the figures. */
+/** The playhead's position, as a fraction of the chart's width. The current values are printed to its right. */
 export const PLAYHEAD_SHARE = 0.74;
 
 export interface TimeWindow {
@@ -29,17 +29,17 @@ export function usualUs({ scenario }: Known): number {
   return design === null || design === 'rawkv-cdc' ? usual : Math.max(usual, Math.min(4 * usual, DESIGN_US));
 }
 
-/** An ending speaks of the whole run, unless that has gone on for long after its story. */
+/** True if the chart shows the whole run: on request, or at a story's ending, unless the run has gone on long after its story. */
 function isWhole({ showsWholeRun, hasStoryEnded, frame }: Known, now: SimTime): boolean {
   return showsWholeRun || (hasStoryEnded && (frame?.run !== 'running' || now <= SERIES_US));
 }
 
-/** Until when the stage and the chart mark an episode: for a while after its closing sentence. */
+/** Returns until when the stage and the chart highlight an episode: for a while after its closing sentence. */
 export function markedUntil(known: Known): SimTime {
   return (known.experiment?.closedAt ?? Infinity) + usualUs(known);
 }
 
-/** How much of the past the chart shows. It stretches to keep an episode in sight, and shrinks back afterwards. */
+/** Returns how much past time the chart shows. The window grows to keep an episode in sight, and shrinks back afterwards. */
 export function pastShownUs(known: Known, now: SimTime): number {
   if (known.zoom !== null) return known.zoom.to - known.zoom.from;
   const usual = usualUs(known);
@@ -49,7 +49,7 @@ export function pastShownUs(known: Known, now: SimTime): number {
   return clamp(end - known.episode.from + usual / 4 - (now - end), usual, 6 * usual);
 }
 
-/** Where the past that the chart shows begins, which may be before time 0. A zoomed chart stands still while the playhead is in its range. */
+/** Returns the start of the chart's window, which may be before time 0. A zoomed chart does not scroll while the playhead is in its range. */
 export function shownFrom(known: Known, now: SimTime, pastUs = pastShownUs(known, now)): SimTime {
   const { zoom } = known;
   return (zoom !== null && zoom.from <= now && now <= zoom.to ? zoom.to : now) - pastUs;
@@ -60,7 +60,10 @@ export function windowOf(known: Known, now: SimTime, pastUs = pastShownUs(known,
   return { from, to: from + pastUs / PLAYHEAD_SHARE };
 }
 
-/** The series that the chart may need. A design draws its main curve from them, so it takes a point for each sample. */
+/**
+ * Returns the time range and number of points of the series to fetch for the chart. A design draws its main curve from the series, so it
+ * gets a point for each sample.
+ */
 export function seriesWindowOf(state: UiState): TimeWindow & { readonly points: number } {
   const { cursor, newest, scenario } = state;
   const spanUs = isWhole(state, cursor) ? newest : Math.max(SERIES_US, 2 * pastShownUs(state, cursor));

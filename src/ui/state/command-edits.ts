@@ -10,7 +10,7 @@ import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
 import type { Branch, Commands } from './versions.ts';
 
-/** What can be done to the commands of a run, each a step that can be taken back. */
+/** Undoes the last change to the run's commands. Every edit in this file is one step of undo. */
 
 export function undo(controller: Controller): Promise<Result<true, Refused>> {
   return controller.rewrite('undo', ({ versions }) =>
@@ -18,7 +18,7 @@ export function undo(controller: Controller): Promise<Result<true, Refused>> {
   );
 }
 
-/** Takes back a group of clicks as one. Where they replaced a story's script, that comes back too. */
+/** Undoes a group of clicks at once. If the clicks replaced a story's script, the script comes back too. */
 export function undoEpisode(
   controller: Controller,
   { commands: clicked }: Episode,
@@ -40,14 +40,14 @@ export function redo(controller: Controller): Promise<Result<true, Refused>> {
   );
 }
 
-/** Goes to a former future; the present one becomes a branch in its place. */
+/** Switches to a branch, a list of commands that was abandoned earlier. The present commands become a branch in its place. */
 export function openBranch(controller: Controller, branch: Branch): Promise<Result<true, Refused>> {
   return controller.rewrite('branch', ({ versions }) =>
     versions.branches.includes(branch) ? ok(branch.commands) : fail(say.timeline.noBranch),
   );
 }
 
-/** The command does the same at another moment inside the run. */
+/** Moves a command to another time, clamped to the run's length. */
 export function moveCommand(
   controller: Controller,
   index: number,
@@ -58,7 +58,7 @@ export function moveCommand(
   return replaceCommand(controller, index, (command) => [{ ...command, at: moment }]);
 }
 
-/** `text` is an action such as `splitRegion region=3`. */
+/** Replaces a command by the action in `text`, such as `splitRegion region=3`, at time `at`. */
 export async function editCommand(
   controller: Controller,
   index: number,
@@ -75,7 +75,7 @@ export function removeCommand(controller: Controller, index: number): Promise<Re
   return replaceCommand(controller, index, () => []);
 }
 
-/** `index` counts in the list that is shown now. Edits that are still queued may move that command, or remove it. */
+/** Replaces the command at `index` in the list that is shown now. Edits that are still queued may move that command, or remove it. */
 async function replaceCommand(
   controller: Controller,
   index: number,
@@ -90,7 +90,7 @@ async function replaceCommand(
     const replaced = replace(command);
     const write = testWriteOf(command, commands);
     const edited = commands.toSpliced(place, 1, ...replaced).filter((each) => each !== write);
-    // A test write moves with its operation, and is removed if that is gone or names another Region.
+    // A test write moves with its command, and is removed if the command is gone or names another Region.
     const moved = replaced
       .flatMap(({ at }) => (write === undefined ? [] : { ...write, at: at + write.at - command.at }))
       .filter((each) => each.at <= untilUs && isTestWrite(each, replaced));

@@ -1,7 +1,7 @@
 import { formatAction } from '../../scenario/actions/index.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 
-/** A command as the text that `do` reads. */
+/** Formats a command's action in the text syntax that `do` accepts. */
 export function textOf({ at: _at, ...action }: ScenarioCommand): string {
   return formatAction(action);
 }

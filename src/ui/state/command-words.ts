@@ -7,12 +7,15 @@ import { say, tell } from '../strings/index.ts';
 import type { Branch, Commands } from './versions.ts';
 import { firstOwn } from './versions.ts';
 
-/** A command as people read it: `transfer the leader of Region 2 to store 3`. */
+/** Describes a command in plain language: `transfer the leader of Region 2 to store 3`. */
 export function wordsOf(command: ScenarioCommand): string {
   return tell(statementOf(command));
 }
 
-/** The same, but a fault and its end are named by what the fault does, not by its id. `all` has the fault that a heal ends. */
+/**
+ * Like `wordsOf`, but a fault and its heal are described by what the fault does, not by its id. `all` is searched for the fault that a heal
+ * ends.
+ */
 export function stepWords(command: ScenarioCommand, all: Commands): string {
   if (command.do === 'heal') {
     const fault = all.findLast(
@@ -27,7 +30,7 @@ export function stepWords(command: ScenarioCommand, all: Commands): string {
   return params.ok ? tell(kind.value.says(params.value)) : wordsOf(command);
 }
 
-/** The stage has its own name for these. The engine's words are part of a run's trace, and stay. */
+/** Returns the stage's own wording for a few commands; else null. The engine's wording is part of a run's trace, and must not change. */
 function renamed(command: ScenarioCommand): string | null {
   const words = say.commands;
   if (command.do === 'transferLeader') return words.moveLeader(command.region, command.store);
@@ -35,18 +38,18 @@ function renamed(command: ScenarioCommand): string | null {
   return command.do === 'killAz' || command.do === 'restartAz' ? words[command.do](command.az) : null;
 }
 
-/** {@link stepWords} says it better than the run does. */
+/** True if {@link stepWords} has better wording for the command than the run's own text. */
 export function hasOwnWords(command: ScenarioCommand): boolean {
   return command.do === 'fault' || command.do === 'heal' || renamed(command) !== null;
 }
 
-/** The label of a button that plays from one moment to another: the first command on its way, if there is one. */
+/** Returns the label of a button that plays from one moment to another: the first command in that range, if there is one. */
 export function buttonWords(commands: Commands, from: SimTime, to: SimTime): string {
   const next = commands.find((command) => command.at > from && command.at <= to && !isContinuation(command));
   return next === undefined ? say.lesson.go : stepWords(next, commands);
 }
 
-/** What a branch does that the present run does not. */
+/** Describes what a branch does that the present run does not. */
 export function branchWords(branch: Branch, now: Commands): string {
   const own = firstOwn(branch, now);
   return own === null

@@ -13,7 +13,7 @@ import { NO_SERIES } from './testing.ts';
 const scenario = must(libraryDoc('first-light'), 'story');
 const EFFECT = { figure: 'withoutService', subject: null, a: 0, b: 900 } as const;
 
-/** An engine that comes a second further with each answer; its report says whose it is. */
+/** A fake engine that advances one second with each call. Its report identifies the scenario that it ran. */
 class FakeEngine implements SpareEngine {
   loaded: ScenarioDoc | null = null;
   closed = 0;

@@ -9,7 +9,7 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { effectsBetween } from './effects.ts';
 import type { SpareEngine } from '../../worker/protocol.ts';
 
-/** One of two runs on the same arrivals, up to the same moment. */
+/** One of two compared runs, which have the same request arrivals and end at the same moment. */
 export interface Side {
   readonly scenario: ScenarioDoc;
   readonly series: SeriesWindow;
@@ -20,18 +20,18 @@ export interface Side {
 export interface Sides {
   readonly a: Side;
   readonly b: Side;
-  /** What differs between them beyond chance. */
+  /** The differences between the two runs that are beyond chance. */
   readonly effects: readonly Effect[];
 }
 
-/** Worker time between two answers: short enough that a bar moves and a wish to stop is heard. */
+/** The worker's time budget per call: short enough that the progress bar moves and a cancellation is noticed. */
 const BUDGET_MS = 150;
 const POINTS = 240;
 
 /**
- * Runs two documents up to `to`, each in an engine of its own and at the same time. `progress` hears how much is done,
- * 0 … 1, before both are repeated to rule out chance. It fails if its engines are closed. If it succeeds they stay open, so that
- * any range can be measured, and their owner closes them.
+ * Runs two scenarios up to `to`, in parallel, each in its own engine. `progress` is called with the fraction done, before both runs are
+ * repeated to rule out chance. Fails if the engines are closed. On success the engines stay open, so that any range can be measured, and
+ * their owner closes them.
  */
 export async function compareRuns(
   startEngine: () => SpareEngine,
@@ -43,7 +43,7 @@ export async function compareRuns(
   const done = [0, 0];
   const side = async (which: 0 | 1, given: ScenarioDoc): Promise<Result<Side>> => {
     const engine = engines[which];
-    // A run that ends at its first violation has no figures to set beside those of one that goes on.
+    // A run that stopped at its first violation could not be compared with one that goes on.
     const scenario = { ...given, stopOnViolation: false };
     const loaded = await engine.load(scenario);
     if (!loaded.ok) return loaded;
@@ -53,7 +53,7 @@ export async function compareRuns(
       progress(((done[0] ?? 0) + (done[1] ?? 0)) / 2);
       if (frame.at >= to || frame.run !== 'running') break;
     }
-    // Once a report is there, so are the measurements.
+    // Ask for the report first: once the report is ready, so are the series.
     const report = await engine.report();
     const series = must(await engine.series(0, to, POINTS), 'series of a run that has ended');
     return ok({ scenario, series, report, measureRange: engine.measureRange });

@@ -22,9 +22,12 @@ export interface Composition {
   readonly staging: Staging;
   readonly subject: Subject;
   readonly changefeed: ChangefeedId | null;
-  /** The run has a changefeed at some time, so that the stage keeps its shape when one is created. */
+  /** True if the run has a changefeed at any time, so that the stage's layout does not change when one is created. */
   readonly hasChangefeed: boolean;
-  /** What the switch offers beside the sorter and the plain stage. A board replaces the stage, and the others its tide. */
+  /**
+   * The story's own view, which the switch offers beside the sorter and the plain stage. A board replaces the whole stage; the others
+   * replace its resolved-ts view (tide).
+   */
   readonly own: 'board' | 'picture' | 'reads' | null;
   readonly shown: 'board' | 'picture' | 'reads' | 'sorter' | 'plain';
   readonly hasSwitch: boolean;
@@ -33,18 +36,18 @@ export interface Composition {
   readonly design: DesignId | null;
   readonly txnStrip: TxnStrip | null;
   readonly hasLocks: boolean;
-  /** Balances stand in a row of their own, and leave the tide its place. */
+  /** True if account balances get a row of their own, instead of replacing the resolved-ts view (tide). */
   readonly hasLedger: boolean;
-  /** After a disaster, the two histories take the room of the dead servers. */
+  /** True after a disaster, when the picture of the two clusters' histories takes the room of the dead servers. */
   readonly foldsUpstream: boolean;
 }
 
-/** The story's staging, with the panes that the open lesson chooses. */
+/** Returns the story's display settings (its staging), overridden by the panes that the open lesson chooses. */
 export function stagingOn(state: Pick<UiState, 'lesson'>, scenario: ScenarioDoc): Staging {
   return { ...stagingOf(scenario), ...panesOf(state) };
 }
 
-/** Where the stage's switch stands at first: in the story by itself, or in the lesson of `state`. */
+/** Returns the initial view of the stage: the one that the lesson in `state` chooses, else the story's. */
 export function firstViewOf(scenario: ScenarioDoc | null, state?: Pick<UiState, 'lesson'>): StageView {
   return (state && panesOf(state))?.view ?? (scenario && stagingOf(scenario).view) ?? 'own';
 }
@@ -55,7 +58,7 @@ function panesOf({ lesson }: Pick<UiState, 'lesson'>): Panes | undefined {
   return { ...panes, hides: ['switch', ...(panes.hides ?? [])] };
 }
 
-/** Before there is a frame, the document alone decides. `isPhone` changes only `hidden`. */
+/** Decides what the story view shows. Before there is a frame, the scenario alone decides. `isPhone` affects only `hidden`. */
 export function compose(
   scenario: ScenarioDoc,
   frame: Frame | null,
@@ -102,7 +105,10 @@ function ownOf(scenario: ScenarioDoc, subject: Subject, needsTide: boolean): Com
   return isPictured(subject) && !needsTide ? 'picture' : null;
 }
 
-/** A picture of the downstream cluster cannot show a changefeed that writes to another target, nor the reverse. */
+/**
+ * True if the story's picture can show the chosen changefeed. A picture of the downstream cluster cannot show a changefeed that writes to
+ * another target, nor the reverse.
+ */
 function drawsChosen(subject: Subject, frame: Frame | null, { changefeed }: UiState): boolean {
   if (frame === null || !frame.changefeeds.some(({ id }) => id === changefeed)) return true;
   const hasTarget = frame.targets.some((target) => target.changefeed === changefeed);
@@ -122,13 +128,19 @@ export function shownDesign({ scenario, opening }: UiState): DesignId | null {
   return designOf(opening?.scenario ?? scenario);
 }
 
-/** TiCDC's chart and table have the worst lag of all changefeeds. With several, the usual chart shows the chosen one. */
+/**
+ * Returns the design whose chart and table are drawn. Null for TiCDC with several changefeeds: its chart has the worst lag of all, whereas
+ * the default chart shows the chosen one.
+ */
 function chartedDesign(state: UiState, frame: Frame | null): DesignId | null {
   const design = shownDesign(state);
   return design === 'ticdc' && (frame?.changefeeds.length ?? 0) > 1 ? null : design;
 }
 
-/** A stop shows what it points at. Pictures draw their own servers and Regions, but no chart. */
+/**
+ * Returns the panes that the story or lesson hides, except the one that a lesson's stop points at. Pictures draw their own servers and
+ * Regions, so with a picture only the chart is brought back.
+ */
 function hiddenByStaging(
   { hides = [] }: Staging,
   state: UiState,
@@ -143,11 +155,14 @@ function hiddenByEmbed({ embed }: UiState, shown: Composition['shown'], { is }: 
   if (embed !== 'picture') return ['verbs'];
   const around: Pane[] = ['verbs', 'chart', 'switch'];
   if (shown === 'picture') return [...around, 'cluster', 'sink', 'regions'];
-  // The other subjects are drawn in the cluster's own rows.
+  // Any other subject of a story is drawn in the cluster's rows, so those rows stay.
   return shown === 'sorter' || (shown === 'plain' && is === 'tide') ? [...around, 'cluster', 'sink'] : around;
 }
 
-/** A tool or a trade-off takes the chart's place. While a lesson points at the chart, the servers make room for it. */
+/**
+ * Returns the panes that a phone hides. A tool or a trade-off replaces the chart. While a lesson points at the chart, the servers are
+ * hidden to make room.
+ */
 function hiddenOnPhone(state: UiState): readonly Pane[] {
   if (state.tool !== null) return ['chart', 'verbs'];
   if (state.tradeOff !== null) return ['chart'];

@@ -4,7 +4,7 @@ import type { Condition, RunCondition } from '../../model/condition.ts';
 import { readCondition } from '../../model/condition.ts';
 import { say } from '../strings/index.ts';
 
-/** A condition from text or an object, or one line of failure in the page's language. */
+/** Parses a run-until condition from text or an object. Fails with a one-line message in the page's language. */
 export function parseCondition(given: Condition): Result<RunCondition> {
   const condition = readCondition(given);
   return condition === null

@@ -12,7 +12,7 @@ export function usePage(): Page {
   return must(useContext(PageContext), 'the page context');
 }
 
-/** A slice of the state. Never select `frame` or `cursor` here: they change sixty times a second. */
+/** Subscribes to a slice of the UI state. Never select `frame` or `cursor` here: they change sixty times a second. */
 export function useUi<T>(select: (state: UiState) => T): T {
   return useStore(usePage().store, useShallow(select));
 }

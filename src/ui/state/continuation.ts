@@ -6,14 +6,17 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { isImported } from '../../scenario/document/imported.ts';
 import type { UiState } from './store.ts';
 
-/** The builder sets a length itself, and a rehearsal has its result at its end. */
+/**
+ * Returns when a click extends the run. In the builder, which sets the length itself, and in a rehearsal, whose result comes at its end,
+ * only if the run has ended.
+ */
 export function continuesIn({ screen, scenario }: UiState): ClickMode['continues'] {
   return screen.kind === 'builder' || isImported(scenario) ? 'if-ended' : 'always';
 }
 
 /**
- * The commands ahead are an author's work, which no click may discard: the author has given them, or written captions about them.
- * A lesson's reader may discard them, since Back to the lesson restores them.
+ * True if the commands ahead are an author's work, which no click may discard: the author has issued them, or written captions about them.
+ * False in a lesson, since Back to the lesson restores the commands.
  */
 export function hasAuthoredFuture({ scenario, commands, lesson, marks, cursor }: UiState): boolean {
   const captions = scenario?.beats.filter(isAddedCaption) ?? [];
@@ -23,7 +26,10 @@ export function hasAuthoredFuture({ scenario, commands, lesson, marks, cursor }:
   );
 }
 
-/** The open run for a tool that plays it to its end. A continued one then includes the clicks after its story's end, and `moment`. */
+/**
+ * Returns the scenario with an end time for a tool that runs it to its end. A continued run then includes the clicks after its story's end,
+ * and `moment`.
+ */
 export function withBatchEnd(scenario: ScenarioDoc, moment: SimTime | null = null): ScenarioDoc {
   return { ...scenario, untilUs: batchEndOf(scenario, moment) };
 }

@@ -213,9 +213,9 @@ describe('a change of mind', () => {
       drawn.add(frame?.at);
     });
     await controller.load(scenario, { at: 4 * S, selection: null });
-    // The first portion is the worker's head start, while the page mounts.
+    // The first chunk of the seek is the worker's head start, while the page mounts.
     expect(progress).toEqual(new Set([undefined, 0, 2 * S, 3 * S]));
-    // First the run before it, then nothing.
+    // The page draws the previous run, then nothing, then the new run at its target.
     expect([...drawn]).toEqual([0, undefined, 4 * S]);
     expect(store.getState().pendingSeek).toBeNull();
   });

@@ -36,23 +36,23 @@ import { stepped } from './versions.ts';
 import type { Commands, Step } from './versions.ts';
 import { awaitsPair } from './pair.ts';
 
-/** A link's first portion is long, so that the worker does not wait while the page mounts its panes. */
+/** The time budget of the first chunk when a run is opened. It is long, so that the worker is not idle while the page mounts its panes. */
 const BUDGET_OPENING_MS = 600;
 const IDLE_WAIT_MS = 1_000;
 const TOAST_MS = 6_000;
-/** A problem takes longer to read. */
+/** How long a toast about a problem is shown. It takes longer to read than other toasts. */
 const PROBLEM_MS = 15_000;
 const TOASTS_MAX = 4;
 
 /**
- * Takes the page's requests to its run, and queues them (`turns.ts`). Play and pause are not queued: they set `playing` at once, so
+ * Passes the page's requests to the open run, through a queue (`turns.ts`). Play and pause are not queued: they set `playing` at once, so
  * the newest one wins across any seek or rebuild.
  */
 export class Controller {
   readonly store: UiStore;
-  /** Replaced whenever a run is opened or rebuilt. Work of several steps keeps the one that it began with. */
+  /** The open run, replaced whenever a run is opened or rebuilt. A task of several steps keeps using the run that it began with. */
   run: Run;
-  /** The newest edit of the run's words. Whatever shares the run, or reopens its lesson, waits for it. */
+  /** The newest edit of the run's title or captions. Code that shares the run, or reopens its lesson, waits for this promise. */
   retelling: Promise<unknown> = Promise.resolve();
 
   private readonly engine: EngineCalls;
@@ -81,7 +81,7 @@ export class Controller {
     return viewpoint.play === true ? this.playAfter(loaded) : loaded;
   }
 
-  /** Builds the open run again as `plan` says. The selection and all choices stay. */
+  /** Rebuilds the open run as `plan` says. The selection and all view choices are kept. */
   reopen(
     plan: (state: UiState, at: SimTime) => Promise<Result<Omit<Opening, 'selection'>>>,
   ): Promise<Result<Loaded>> {
@@ -92,7 +92,7 @@ export class Controller {
     });
   }
 
-  /** Replaces the run with the one that `plan` makes from it and its moment. If that fails, the run stays. */
+  /** Replaces the run with the one that `plan` derives from the current state and time. If that fails, the old run stays. */
   private async replace(
     plan: (state: UiState, at: SimTime) => Promise<Result<Opening>>,
   ): Promise<Result<Loaded>> {
@@ -100,7 +100,7 @@ export class Controller {
       const { run } = this;
       const planned = await plan(this.store.getState(), run.moment);
       const opened = planned.ok ? await this.open(turn, planned.value) : planned;
-      // This request may have overtaken a seek.
+      // This failed request may have interrupted a seek, so finish that seek.
       if (!opened.ok && this.store.getState().phase === 'ready') await run.travel(turn, run.moment);
       return opened;
     };
@@ -135,12 +135,12 @@ export class Controller {
   play(rate?: number): void {
     if (rate !== undefined) this.setRate(rate);
     const { phase, playing, inspection } = this.store.getState();
-    // A queued request may yet bring a run, or take this one away from its end.
+    // A queued request may still open a run, or move the playhead away from the end.
     const canPlay = this.turns.length > 0 || (phase === 'ready' && !this.atEnd());
     if (canPlay && !playing) this.store.setState({ playing: true, inspectionBefore: inspection });
   }
 
-  /** Also ends a seek where it is, unless a later request depends on its moment. */
+  /** Pauses playback. Also stops a seek where it is, unless a later request depends on the seek's target. */
   pause(): void {
     this.turns.stopLastTravel();
     this.store.setState(PAUSED);
@@ -165,7 +165,7 @@ export class Controller {
     return sought;
   }
 
-  /** Plays once a queued request is carried out. If it is refused and nothing follows it, a paused run stays paused. */
+  /** Plays once a queued request is carried out. If the request is refused and no other follows, a paused run stays paused. */
   async playAfter<R extends { readonly ok: boolean }>(request: Promise<R>): Promise<R> {
     const { playing } = this.store.getState();
     this.play();
@@ -184,7 +184,7 @@ export class Controller {
       this.store.setState({ rate: Math.min(RATE_MAX, Math.max(0.001, rate)), achievedRate: null });
     };
     apply();
-    // A run that is still being opened would bring its own rate.
+    // Set the rate again after the queued requests: a run that is still being opened would overwrite it.
     if (this.turns.length > 0) void this.turns.settled().then(apply);
   }
 
@@ -211,7 +211,7 @@ export class Controller {
     await this.turns.take((turn) => this.run.travel(turn, target()), { overtakes: true, isTravelling: true });
   }
 
-  /** One event, message or tick, or the next thing that concerns the selection. */
+  /** Advances by one event, message or tick, or to the next event that concerns the selection. */
   async step(what: StepKind): Promise<void> {
     if (what === 'selection') {
       await this.stepSelection();
@@ -234,7 +234,7 @@ export class Controller {
     if (!found.ok) this.toast('info', found.error);
   }
 
-  /** To the moment of the record before the cursor. */
+  /** Seeks back to the last trace record before the playhead. */
   async stepBack(): Promise<void> {
     await this.seekFound(async (engine) => {
       const before = (this.store.getState().frame?.at ?? 0) - 1;
@@ -242,7 +242,7 @@ export class Controller {
     });
   }
 
-  /** Goes to the moment that `find` gives. It may move the engine's cursor while it searches, which the page does not show. */
+  /** Seeks to the time that `find` returns. `find` may move the engine's cursor while it searches, which the page does not show. */
   async seekFound(find: (engine: EngineCalls) => Promise<SimTime | null>): Promise<boolean> {
     const found = await this.takeStep(async (turn) => {
       const at = await find(this.engine);
@@ -252,7 +252,10 @@ export class Controller {
     return found !== null;
   }
 
-  /** Runs as fast as the engine can until `condition` is true, and says by what. That may never happen, so any other request ends it. */
+  /**
+   * Runs as fast as the engine can until `condition` is true, and returns what met it. The condition may never be met, so any other request
+   * ends the search.
+   */
   async runUntil(condition: RunCondition): Promise<Result<string>> {
     const met = this.takeStep(async (turn): Promise<Result<string>> => {
       this.store.setState({ waiting: condition });
@@ -261,7 +264,7 @@ export class Controller {
           const moved = await this.engine.runUntil(condition, BUDGET_TRAVEL_MS);
           this.run.pass(moved);
           if (moved.met !== null) return ok(moved.met);
-          // At the last moment something may still be to come: only the engine knows when it is over.
+          // Ask the engine whether the run is over: even at its last moment, events may still be due.
           if (moved.frame.run !== 'running') return fail(say.until.never);
         } while (!turn.isStopped && this.turns.length === 1 && !this.store.getState().playing);
         return fail(say.until.stopped);
@@ -272,7 +275,7 @@ export class Controller {
     return orStopped(await met);
   }
 
-  /** A step pauses the run, and the inspector shows what it has changed. */
+  /** Queues a single step. The run is paused, and the inspector then shows what the step has changed. */
   private takeStep<T>(step: (turn: Turn) => Promise<T>): Promise<T | null> {
     this.store.setState(PAUSED);
     const request = (turn: Turn) => {
@@ -288,7 +291,10 @@ export class Controller {
 
   /* ---- acting ----------------------------------------------------------------------------------------- */
 
-  /** Carries out an action at the cursor; a refusal is said in one line and changes nothing. With `click`, it is a visitor's. */
+  /**
+   * Carries out an action at the playhead. A refused action shows a toast and changes nothing. `click` is given for an action of the
+   * user's.
+   */
   async act(action: Action, click?: ClickMode): Promise<Result<true, Refused>> {
     return orStopped(
       await this.turns.take(async () =>
@@ -297,7 +303,7 @@ export class Controller {
     );
   }
 
-  /** What a visitor has typed, such as `splitRegion region=3`. */
+  /** Parses and carries out an action that the user has typed, such as `splitRegion region=3`. */
   async actText(text: string): Promise<Result<true, Refused>> {
     const request = async () => {
       const action = (await import('../../scenario/actions/parse-action.ts')).parseAction(text);
@@ -314,7 +320,7 @@ export class Controller {
     return hasAuthoredFuture(this.store.getState()) ? { ...click, keeps: 'everything' } : click;
   }
 
-  /** Gives the run the commands that `edit` makes in its turn, and returns to the same moment. */
+  /** Replaces the run's commands by those that `edit` returns when the request leaves the queue, and returns to the same moment. */
   async rewrite(step: Step, edit: (state: UiState) => Result<Commands>): Promise<Result<true, Refused>> {
     const request = async (turn: Turn): Promise<Result<true, Refused>> => {
       const { moment } = this.run;
@@ -327,7 +333,7 @@ export class Controller {
     return orStopped(await this.turns.take(request));
   }
 
-  /** Gives the run the words of the document that `edit` makes in its turn. */
+  /** Replaces the run's title and captions by those of the scenario that `edit` returns when the request leaves the queue. */
   async retell(edit: () => Promise<Result<ScenarioDoc>>): Promise<Result<unknown>> {
     const retelling = this.turns.take(async (turn) => {
       const edited = await edit();
@@ -351,9 +357,9 @@ export class Controller {
     const { commands, untilUs } = changed.value;
     const { commands: former, newest, versions, toasts } = this.store.getState();
     this.keepInspection();
-    // After an action, Messages opens on its flow.
+    // After an action, the Messages tool opens on that action's messages rather than on all.
     if (this.store.getState().tool !== 'messages') this.store.setState({ showsAllMessages: false });
-    // An earlier refusal may no longer be true.
+    // Dismiss the toasts about problems: an earlier refusal may no longer be true.
     this.store.setState({ untilUs, toasts: toasts.filter(({ tone }) => tone !== 'problem') });
     this.run.publisher.take(changed.value, null);
     this.store.setState({
@@ -382,14 +388,14 @@ export class Controller {
     this.refresh();
   }
 
-  /** Null if another run has been opened meanwhile. */
+  /** Queries the engine. Resolves to null if another run has been opened meanwhile. */
   async ask<T>(question: (engine: EngineCalls) => Promise<T>): Promise<T | null> {
     const { run } = this;
     const answer = await question(this.engine);
     return run === this.run ? answer : null;
   }
 
-  /** Selects the transaction that a write of the journal was. Of several attempts, that is the last. */
+  /** Selects the transaction behind a write of the journal: its last attempt, if there were several. */
   async selectTxnOf({ request, until }: Pick<WriteRow, 'request' | 'until'>): Promise<void> {
     const before = until ?? Math.floor(this.store.getState().cursor);
     const { records } = await this.engine.trace({
@@ -407,7 +413,7 @@ export class Controller {
       );
   }
 
-  /** Shows a transaction on the stage, as it stood when it ended. */
+  /** Selects a write's transaction, and seeks to the moment at which it ended. */
   async followTxnOf(write: Pick<WriteRow, 'request' | 'until'>): Promise<void> {
     if (write.until !== null) await this.seek(write.until);
     await this.selectTxnOf(write);
@@ -417,7 +423,7 @@ export class Controller {
     this.store.setState((state) => ({ logFilter: { ...state.logFilter, ...change } }));
   }
 
-  /** Series, inspection, log and what else open panes show, for the present moment. */
+  /** Fetches the data of the open panes (series, inspection, log and so on) for the present moment. */
   refresh(): void {
     this.run.refresh();
   }

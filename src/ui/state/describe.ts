@@ -10,13 +10,13 @@ import { zoneName, zoneNameIn } from '../base/zone-name.ts';
 import { isTxn } from '../../model/txn-life.ts';
 import type { Ts } from '../../model/ts.ts';
 
-/** A thing in words: its accessible name, and lines for the card under the pointer. */
+/** The description of an entity: its accessible name, and the lines of its hover card. */
 export interface Description {
   readonly name: string;
   readonly lines: readonly string[];
 }
 
-/** What a fault does to the link, '' while none does. */
+/** Describes the faults on a network link; '' if it has none. */
 export function linkTrouble({ cut, addUs, lossPpm }: Pick<LinkRow, 'cut' | 'addUs' | 'lossPpm'>): string {
   if (cut) return say.map.linkCut;
   const troubles: string[] = [];
@@ -33,7 +33,7 @@ export function peerRole(peer: PeerRow): string {
     : role;
 }
 
-/** What a replica is, on which store, and what is wrong with it. */
+/** Returns a replica's accessible name: its Region, role and store, and anything that is wrong with it. */
 export function peerName(frame: Frame, peer: PeerRow): string {
   const health = storesById(frame.stores).get(peer.store)?.health ?? 'up';
   const note = peer.note === '' ? '' : `, ${say.notes[peer.note]}`;
@@ -58,7 +58,7 @@ function describePeer(frame: Frame, peer: PeerRow): Description {
   };
 }
 
-/** Words for anything a pointer or a selection can name; null when the frame no longer has it. */
+/** Describes any entity that can be hovered or selected; null if the frame no longer has it. */
 export function describe(frame: Frame, ref: EntityRef): Description | null {
   const colon = ref.indexOf(':');
   const kind = ref.slice(0, colon);

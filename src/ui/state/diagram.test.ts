@@ -5,7 +5,7 @@ import { askDiagram } from './diagram.ts';
 import { INITIAL } from './store.ts';
 import type { UiState } from './store.ts';
 
-/** Sent 40 ms before the playhead. */
+/** A Raft append that was sent 40 ms before the playhead. */
 const APPEND: SpaceTimeMessage = {
   ...{ seq: 7, cause: 0, from: 'store-1', to: 'store-2', sentAt: 2_960_000, dueAt: 2_961_000 },
   ...{ label: 'MsgApp', family: 'raft', shape: 'request', region: 4, bytes: 0, dropped: false },
@@ -24,7 +24,7 @@ async function drawn(state: Partial<UiState>, messages = [APPEND], cut = false) 
   return [from / 1_000, to / 1_000];
 }
 
-/** It lies within the shortest span. */
+/** A message so recent that it lies within the diagram's shortest time span. */
 const RECENT = { ...APPEND, seq: 8, sentAt: 2_998_000, dueAt: 2_999_000 };
 const [SHORTEST, WITH_APPEND] = [
   [2_991, 3_001],

@@ -6,16 +6,16 @@ import { messageOf, regionOf } from '../base/refs.ts';
 import type { UiState } from './store.ts';
 import { narrowedTo } from './tools.ts';
 
-/** How much time the diagram of all messages can show. The longest is above a heartbeat interval on production timers. */
+/** The time spans that the diagram of all messages can show. The longest exceeds a heartbeat interval on production timers. */
 export const SPANS_US: readonly SimTime[] = [
   2_000, 5_000, 10_000, 20_000, 60_000, 150_000, 400_000, 1_000_000, 2_500_000,
 ];
-/** Unless the visitor chooses, it shows at least this much: paused, and while the run plays. */
+/** The diagram's least time span, when paused and when playing, unless the user chooses a span. */
 const LEAST_US = { paused: 10_000, playing: 60_000 };
 /** The share of the diagram that lies after the playhead. */
 const AHEAD = 0.1;
 
-/** The piece of the run that the diagram of all messages draws: the chart's range, or else one that holds the playhead. */
+/** Fetches the data for the diagram of all messages: for the range selected in the chart, or else for a range around the playhead. */
 export async function askDiagram(engine: Pick<EngineCalls, 'spaceTime'>, state: UiState): Promise<SpaceTime> {
   const { diagram, cursor, playing, range } = state;
   const region = regionOf(narrowedTo(state)) ?? 0;
@@ -25,7 +25,8 @@ export async function askDiagram(engine: Pick<EngineCalls, 'spaceTime'>, state: 
     return engine.spaceTime(from, from + spanUs, region);
   };
   if (diagram.spanUs !== null || playing) return around(diagram.spanUs ?? LEAST_US.playing);
-  // A cluster of one store has no Raft messages, and the longest span would leave no room for a label.
+  // Fall back to the shortest span with any message: a cluster of one store has no Raft messages, and the longest span would leave no room
+  // for a label.
   let firstWithAny: SpaceTime | null = null;
   for (const spanUs of SPANS_US.filter((us) => us >= LEAST_US.paused)) {
     const piece = await around(spanUs);
@@ -39,7 +40,7 @@ function messagesOf({ items, pending }: SpaceTime): SpaceTimeMessage[] {
   return [...items.flatMap(({ message }) => message ?? []), ...pending];
 }
 
-/** Whether the piece has the message that the visitor went to, or the whole of a Raft message between upstream stores. */
+/** True if the time range has the message that the user went to, or a whole Raft message between upstream stores. */
 function hasExchange(piece: SpaceTime, region: RegionId, { cursor, selection }: UiState): boolean {
   return messagesOf(piece).some((message) => {
     if (message.seq === messageOf(selection) || message.dueAt === cursor) return true;

@@ -3,15 +3,15 @@ import type { Size } from '../base/geometry.ts';
 import { browserStorage } from '../storage/storage.ts';
 import type { UiStore } from './store.ts';
 
-/** The closed dock, and the row of tabs of an open one. */
+/** The height of the closed dock, and of an open dock's row of tabs. */
 export const BAR_PX = 44;
 const USUAL_PX = 268;
 const LEAST_PX = 170;
-/** The header, the sentence, its steps and the transport, which the dock never covers. A phone also keeps its zones. */
+/** The height that the dock never covers: the header, the sentence, its steps and the playback controls. On a phone, also the zones. */
 const KEPT_PX = { wide: 216, phone: 400 };
 const KEY = 'raftide.dock';
 
-/** The height of the open dock in a window, and how far a drag can take it. `wished` is null until somebody has dragged it. */
+/** Returns the height of the open dock in a window, and the limits for dragging it. `wished` is null until the user has dragged it. */
 export function dockHeights(wished: number | null, { w, h }: Size) {
   const isPhone = w <= PHONE_PX;
   const max = Math.max(LEAST_PX, h - (isPhone ? KEPT_PX.phone : KEPT_PX.wide));
@@ -24,7 +24,7 @@ export function storedDockHeight(): number | null {
   return px > 0 ? px : null;
 }
 
-/** Null gives the dock its usual height again. */
+/** Sets and saves the dock's height. Null restores the default. */
 export function resizeDock(store: UiStore, px: number | null): void {
   store.setState({ dockPx: px });
   browserStorage.set(KEY, String(px ?? ''));

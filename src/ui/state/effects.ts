@@ -4,10 +4,10 @@ import type { EngineCalls } from '../../worker/protocol.ts';
 
 export type ComparedRun = Parameters<EngineCalls['compare']>[0];
 
-/** Short, because the same worker may have an edit to run next. */
+/** The time budget per call of a comparison. It is short, because the same worker may have an edit to run next. */
 const BUDGET_MS = 30;
 
-/** What differs between two runs beyond chance. Null once the answer is no longer wanted. */
+/** Returns the differences between two runs that are beyond chance; null once `isWanted` returns false. */
 export async function effectsBetween(
   engine: Pick<EngineCalls, 'compare'>,
   [a, b]: readonly [ComparedRun, ComparedRun],

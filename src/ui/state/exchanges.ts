@@ -2,24 +2,24 @@ import type { RegionId } from '../../model/ids.ts';
 import type { RaftMessageRow } from '../../model/journal.ts';
 import type { SimTime } from '../../model/time.ts';
 
-/** How long a message must be on its way for an eye to follow it, in ms of the viewer. */
+/** How long a message arrow must fly for the eye to follow it, in real milliseconds. */
 const VISIBLE_MS = 460;
-/** With nothing moving, a mark must stand long enough to be read. */
+/** With reduced motion, a message arrow stands still for this many real milliseconds, so that it can be read. */
 const STANDING_MS = 1_100;
-/** So many lifetimes of messages are enough to find what each column shows. */
+/** How much message history is needed to find what each column shows, in multiples of an arrow's display time. */
 export const HISTORY_LIVES = 5;
-/** A leader sends to all its followers in one turn of its loop. */
+/** Requests sent within this time count as one broadcast: a leader sends to all its followers in one iteration of its loop. */
 const TOGETHER_US = 300;
 
 export type MessageKind = 'vote' | 'append' | 'heartbeat';
 
 /** A message that the engine sent, as it is drawn now. */
 export interface Arrow extends RaftMessageRow {
-  /** 0 … 1 on its way. Above 1 it has landed, and fades until 2. */
+  /** From 0 to 1 while the message is in flight. Above 1 it has arrived, and fades until 2. */
   readonly progress: number;
 }
 
-/** The simulated time for which a message is drawn, so that an eye can follow it at this speed. */
+/** Returns the simulated time for which a message is drawn, so that the eye can follow it at this playback speed. */
 export function lifeOf(rate: number, reducedMotion: boolean): number {
   return (reducedMotion ? STANDING_MS : VISIBLE_MS) * 1_000 * rate;
 }
@@ -45,9 +45,9 @@ interface Exchange {
 }
 
 /**
- * A message flies for a millisecond, so it is drawn more slowly than that: first the requests, then their replies. A Region shows one
- * such exchange at a time, votes before appends before heartbeats. All times are simulated, so a paused picture and a film show the
- * same as a playing run.
+ * Turns delivered Raft messages into arrows. A message flies for a millisecond, so it is drawn more slowly than that: first the requests,
+ * then their replies. A Region shows one such exchange at a time, votes before appends before heartbeats. All times are simulated, so a
+ * paused page and a video show the same as a playing run.
  */
 export class Exchanges {
   private readonly shown = new Map<RegionId, Exchange>();
@@ -58,7 +58,7 @@ export class Exchanges {
     this.lastAt = now;
     const byRegion = new Map<RegionId, RaftMessageRow[]>();
     for (const row of delivered) {
-      // A message that flew for longer was drawn while it flew.
+      // Skip a message whose real flight was long enough to be drawn at its true speed.
       if (row.dueAt > now || row.dueAt - row.sentAt >= lifeUs) continue;
       const rows = byRegion.get(row.region) ?? [];
       if (rows.push(row) === 1) byRegion.set(row.region, rows);

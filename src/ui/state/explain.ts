@@ -7,12 +7,12 @@ import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 import { withTool } from './tools.ts';
 
-/** A waterfall needs the dock, which a lesson's frame and a broken rule do not have. */
+/** True if a waterfall chart can be opened. It needs the dock, which a lesson's frame and the screen of a broken rule lack. */
 export function canExplain(state: UiState): boolean {
   return framedLesson(state) === null && brokenRuleOf(state.screen) === null;
 }
 
-/** Selects a write or a lag, and opens its waterfall. */
+/** Selects a write or a lag, and opens its waterfall chart in the inspector. */
 export function explain(controller: Controller, ref: EntityRef): void {
   controller.pause();
   controller.store.setState(withTool('inspector'));
@@ -24,7 +24,7 @@ export async function explainSlowestWrite(controller: Controller, from: SimTime,
   if (write !== null) explain(controller, refTo.write(write));
 }
 
-/** Of the changefeed or view `only`, or else of any. */
+/** Opens the waterfall chart of the worst lag in a time range: of the changefeed or view `only`, or of any if that is null. */
 export async function explainWorstLag(
   controller: Controller,
   from: SimTime,

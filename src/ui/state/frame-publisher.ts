@@ -8,15 +8,15 @@ import type { UiState } from './store.ts';
 import { rateAt, SLOW_MOTION_RATE } from '../narration/pace.ts';
 import { framedLesson } from './lesson.ts';
 
-/** Words and figures of React: quick enough to follow, slow enough to read. */
+/** The interval between updates of React's text and numbers: quick enough to follow, slow enough to read. */
 const SHOWN_EVERY_MS = 200;
-/** Every fourth frame at 60 Hz, while the eye follows what React draws. */
+/** The shorter update interval, every fourth frame at 60 Hz, used while the eye follows something that React draws. */
 export const FOLLOWED_EVERY_MS = 60;
-/** A speed is told over this much of the viewer's time. */
+/** The achieved playback speed is measured over this much real time. */
 const RATE_OVER_MS = 1_000;
 
 /**
- * What the engine answered, put where the page sees it:
+ * Publishes the engine's frames to the store: at once for the canvases, and throttled for React.
  *
  *                       ┌ store ─────────────────────────────┐
  *     moved ───take───▶ │ frame, cursor, newest   (canvases) │──show, a few times a second──▶ shown … (React)
@@ -31,7 +31,10 @@ export class FramePublisher {
     private readonly host: Pick<Host, 'now'>,
   ) {}
 
-  /** `target` is the wished display moment inside the frame's validity; null: where the frame stands. */
+  /**
+   * Puts the engine's answer into the store. `target` is the wanted playhead, clamped to the frame's validity; null means the frame's own
+   * time.
+   */
   take(moved: Moved, target: SimTime | null): void {
     const { frame, newest, keyframeAt, marks, tryNext, differsFrom } = moved;
     const cursor =
@@ -43,12 +46,12 @@ export class FramePublisher {
       keyframeAt,
       marks,
       tryNext,
-      // Whoever has read it is not told again.
+      // Set the note only when it changes, so that a dismissed note does not reappear.
       ...(differsFrom === known ? {} : { differsFrom, linkNote: differsFrom }),
     }));
   }
 
-  /** Lets React see what the canvases see; unless it has to be now, not too often. */
+  /** Publishes the canvases' current frame to React. Throttled, unless `now` is true. */
   show(now: boolean): void {
     const wall = this.host.now();
     if (!now && wall - this.lastShown < gapMsOf(this.store.getState())) return;
@@ -60,7 +63,7 @@ export class FramePublisher {
     }));
   }
 
-  /** Tells once a second how fast simulated time really goes. */
+  /** Measures how fast simulated time really advances, and publishes that once a second. */
   measureRate(): void {
     const { cursor } = this.store.getState();
     const wall = this.host.now();
@@ -71,19 +74,25 @@ export class FramePublisher {
     this.rateSince = { wall, at: cursor };
   }
 
-  /** Something else than time going by moved the cursor, or time goes by at another speed: the measure begins anew. */
+  /** Restarts the measurement of the playback speed. Call this when the playhead has jumped or the speed has changed. */
   forgetRate(): void {
     this.rateSince = null;
   }
 }
 
-/** Most pictures of lessons are React's. In slow motion, each event is what the visitor waits for. */
+/**
+ * Returns the interval between updates of React. It is shorter in lessons, whose pictures React mostly draws, and in slow motion, where the
+ * user waits for each event.
+ */
 function gapMsOf({ lesson, frame, shown, pace, cursor, rate }: UiState): number {
   const isAwaited = frame !== shown && rateAt(pace, cursor, rate) < Math.min(rate, SLOW_MOTION_RATE);
   return isAwaited || framedLesson({ lesson }) !== null ? FOLLOWED_EVERY_MS : SHOWN_EVERY_MS;
 }
 
-/** A message comes and goes, and a transaction has no place, so Log and Messages stay with what was selected before. */
+/**
+ * Returns the entity on which the Log and Messages tools focus. Selecting a message, which is short-lived, or a transaction, which has no
+ * location, keeps the previous focus.
+ */
 export function focusOf(selection: EntityRef | null, before: EntityRef | null): EntityRef | null {
   return messageOf(selection) === null && txnOf(selection) === null ? selection : before;
 }

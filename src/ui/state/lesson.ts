@@ -15,45 +15,51 @@ import type { UiState } from './store.ts';
 /** A run that waits for its reader at each stop. It outlasts any change to the run, so that the reader can come back to it. */
 export interface Lesson {
   readonly run: ScenarioDoc;
-  /** A stop that waits for an event is one of the run's captions. */
+  /** The lesson's stops. A stop that waits for an event must be one of the run's captions. */
   readonly stops: readonly Stop[];
   readonly times: CaptionTimes;
   readonly panes: Panes;
-  /** It is made from a run's captions alone. Paths also choose their panes, and which acts their buttons name. */
+  /**
+   * True if the lesson is made from a run's captions alone. The lessons of a course's path also choose their panes, and which actions their
+   * buttons name.
+   */
   readonly isFromCaptions: boolean;
-  /** False under Show everything. */
+  /** True while the lesson's frame is shown; false after Show everything. */
   readonly isOpen: boolean;
-  /** The stop whose sentence is shown, from 0. */
+  /** The index of the stop whose sentence is shown, from 0. */
   readonly index: number;
-  /** The stop that it is on its way to; null at rest. Each move has an object of its own. It `isUnsure` while the stop of a link's moment is looked for. */
+  /**
+   * The stop that the lesson is moving to; null at rest. Each move is a new object, compared by identity. `isUnsure` is set while the stop
+   * for a link's time is looked for.
+   */
   readonly move: { readonly to: number; readonly isUnsure?: true } | null;
-  /** The newest press of a Your turn switch, each with an object of its own; null while the run rests at its stop. */
+  /** A token for the newest press of a Your turn switch, compared by identity; null while the run rests at its stop. */
   readonly press: object | null;
   readonly pace: readonly Stretch[];
   readonly question?: Question;
-  /** The question stands in the place of the stop's sentence. */
+  /** True while the lesson's question is shown instead of the stop's sentence. */
   readonly isAsking: boolean;
   /** The option that the reader chose, until they leave the stop that reveals the answer. */
   readonly guess: string | null;
-  /** What its author had chosen. */
+  /** The view choices that the lesson's author had made. */
   readonly chosen?: Chosen;
-  /** It is a design's last step, whose last button opens the whole page. */
+  /** True if the lesson is a design's last step, whose last button opens the full page. */
   readonly endsPath?: boolean;
   /** The lesson that follows. Its run is computed while this one rests. */
   readonly next?: Lesson;
-  /** It is Explain this screen, which has an address of its own, and ends by handing its run to the reader. */
+  /** True for the lesson Explain this screen, which has its own address, and ends by handing its run to the reader. */
   readonly explainsScreen?: boolean;
   /** Reopens the run that the reader left for this lesson. */
   readonly returnToRun?: () => void;
 }
 
-/** `at` is the earliest moment at which the stop can come, unless it `isKnown`. */
+/** A lesson's stop with its time. While `isKnown` is false, `at` is only the earliest time at which the stop can come. */
 export interface TimedStop extends Stop {
   readonly at: SimTime;
   readonly isKnown: boolean;
 }
 
-/** A lesson on its way to its first stop. By default the stops are the run's captions. */
+/** Makes a lesson that is moving to its first stop. By default the stops are the run's captions. */
 export function lessonOf(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stops' | 'panes'>> = {}): Lesson {
   const { stops = run.beats, panes = { hides: ['chart'] } } = given;
   return {
@@ -72,20 +78,20 @@ export function lessonOf(run: ScenarioDoc, given: Partial<Pick<Lesson, 'stops' |
   };
 }
 
-/** The lesson of a run's captions, with what its author was looking at. */
+/** Makes a lesson from a run's captions, with the view choices of its author. */
 export function authoredLesson(run: ScenarioDoc, chosen: Chosen): Lesson {
   const lesson = lessonOf(run);
   const { stageView: view } = chosen;
   return { ...lesson, panes: { ...lesson.panes, ...(view && { view }) }, chosen: chosenIn(chosen) };
 }
 
-/** The lesson on its way to the stop that a link names, so that no other stop's sentence is shown first. */
+/** Returns the lesson set to move to the stop that a link names, so that no other stop's sentence is shown first. */
 export function headingFor(lesson: Lesson, stop: number): Lesson {
   const index = Math.max(0, Math.min(stop, stopsOf(lesson).length - 1));
   return { ...lesson, index, move: { to: index } };
 }
 
-/** The stops in the order of time. One whose event never happens is left out, once that is known. */
+/** Returns the lesson's stops in time order. A stop whose event never happens is left out, once that is known. */
 export function stopsOf({ run, stops, times }: Lesson): TimedStop[] {
   let before = 0;
   return stops
@@ -99,35 +105,35 @@ export function stopsOf({ run, stops, times }: Lesson): TimedStop[] {
     .sort((a, b) => a.at - b.at);
 }
 
-/** The captions that are known to be no stops, since their events do not come. */
+/** Returns the stops that are known to be left out, because their events never happen. */
 export function missedStops(lesson: Lesson): Stop[] {
   const found = new Set(stopsOf(lesson).map(({ id }) => id));
   return lesson.stops.filter(({ id }) => !found.has(id));
 }
 
-/** The stop whose sentence is shown. There is none while an event may still change which stop a link means. */
+/** Returns the stop whose sentence is shown; undefined while an event may still change which stop a link means. */
 export function toldStop(lesson: Lesson): TimedStop | undefined {
   const stops = stopsOf(lesson).slice(0, lesson.index + 1);
   return lesson.move?.isUnsure === true || stops.some(({ isKnown }) => !isKnown) ? undefined : stops.at(-1);
 }
 
-/** The stop after which the question is asked, from 0; negative without a question. */
+/** Returns the index of the stop after which the lesson's question is asked; negative without a question. */
 export function askingStop(lesson: Lesson): number {
   return stopsOf(lesson).findIndex(({ id }) => id === lesson.question?.before) - 1;
 }
 
-/** The stop that decides the picture. What a press reveals is there during its motion. */
+/** Returns the stop that decides what is drawn. During a move that is the target stop, so that what it reveals is already visible. */
 export function stagedStop(lesson: Lesson): TimedStop | undefined {
   const stops = stopsOf(lesson);
   return stops[lesson.move?.to ?? -1] ?? stops[lesson.index];
 }
 
-/** The lesson whose frame fills the screen; null where the story view does. */
+/** Returns the lesson if its frame fills the screen; null if the story view is shown instead. */
 export function framedLesson({ lesson }: Pick<UiState, 'lesson'>): Lesson | null {
   return lesson?.isOpen === true ? lesson : null;
 }
 
-/** The reader has pressed a switch, and the run plays on in the frame. */
+/** True if the reader has pressed a Your turn switch, and the run plays on inside the lesson's frame. */
 export function isReadersTurn({ lesson }: Pick<UiState, 'lesson'>): boolean {
   return lesson !== null && lesson.press !== null;
 }
@@ -136,7 +142,7 @@ export function changeLesson(store: Pick<RunStore, 'setState'>, change: Partial<
   store.setState(({ lesson }) => ({ lesson: lesson && { ...lesson, ...change } }));
 }
 
-/** The lesson under Show everything at `at`. The way back leads to the stop before that. */
+/** Returns the lesson closed at time `at`, as after Show everything. Back to the lesson then leads to the last stop up to that time. */
 export function closedAt(lesson: Lesson, at: SimTime): Lesson {
   const index = Math.max(
     0,
@@ -145,7 +151,7 @@ export function closedAt(lesson: Lesson, at: SimTime): Lesson {
   return { ...lesson, isOpen: false, move: null, index };
 }
 
-/** A lesson that was playing to its next stop pauses where it is. */
+/** Closes the lesson's frame and shows the full story view. A lesson that was playing to its next stop pauses where it is. */
 export function showEverything(store: Pick<RunStore, 'getState' | 'setState'>): void {
   const { lesson, playing } = store.getState();
   if (lesson?.isOpen !== true) return;
@@ -159,7 +165,7 @@ export function isUntouched(run: ScenarioDoc, { scenario, commands }: UiState): 
   return scenario === run && samePlain(commands, run.commands);
 }
 
-/** A sentence is true only of its stop, so whoever plays, seeks or acts by other means gets the whole story view. */
+/** Closes the lesson's frame if the user plays, seeks or acts by other means, since a lesson's sentence is true only at its stop. */
 export function leaveLessonIfMoved(store: RunStore, before: UiState): void {
   const state = store.getState();
   const { lesson } = state;

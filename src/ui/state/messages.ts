@@ -8,7 +8,7 @@ import type { Controller } from './controller.ts';
 import type { UiState } from './store.ts';
 import { showTool } from './tools.ts';
 
-/** An arrow of the paused stage. `box` lies between two rows of cells, and `path` is what else of it takes a click. */
+/** The clickable area of a message arrow on the paused stage: `box`, between two rows of cells, and the line `path`. */
 export interface ArrowSpot {
   readonly key: string;
   readonly message: RaftMessageRow;
@@ -16,7 +16,7 @@ export interface ArrowSpot {
   readonly path: readonly Point[];
 }
 
-/** The stage draws a message for longer than it flies. This is the frame as if that one were still on its way. */
+/** Returns the frame as if the message `ref` were still in flight, since the stage draws a message for longer than it flies. */
 export function frameWithMessage({ frame, arrows }: UiState, ref: EntityRef): Frame | null {
   const drawn = arrows.find(({ message }) => message.seq === messageOf(ref))?.message;
   if (frame === null || drawn === undefined || flightOf(ref, frame) !== null) return frame;
@@ -29,7 +29,10 @@ export function frameWithMessage({ frame, arrows }: UiState, ref: EntityRef): Fr
   };
 }
 
-/** If a drawn message has arrived, queues a seek to when it was on its way. A click that came during its flight is kept. */
+/**
+ * If a drawn message has already arrived, queues a seek back to when it was in flight, but not to before a command issued during the
+ * flight.
+ */
 export function returnToFlight(controller: Controller, seq: number | null): void {
   const { arrows, cursor, commands } = controller.store.getState();
   const drawn = arrows.find(({ message }) => message.seq === seq)?.message;
@@ -42,7 +45,7 @@ export function openArrow(controller: Controller, { key, message }: ArrowSpot): 
   controller.store.setState({ openArrow: key });
 }
 
-/** Opens the card of the next arrow of the stage, or of the one before; false if it draws none. */
+/** Opens the card of the stage's next or previous message arrow. Returns false if no arrow is drawn. */
 export function openArrowBeside(controller: Controller, by: 1 | -1): boolean {
   const { arrows, openArrow: open } = controller.store.getState();
   const at = arrows.findIndex(({ key }) => key === open);
@@ -51,7 +54,7 @@ export function openArrowBeside(controller: Controller, by: 1 | -1): boolean {
   return next !== undefined;
 }
 
-/** The message in flight beside the selected one, in the order in which they arrive; null when none is drawn. */
+/** Returns the in-flight message after or before the selected one, in order of arrival; null if none is drawn. */
 export function messageBeside(
   frame: Frame,
   selection: EntityRef | null,

@@ -3,25 +3,25 @@ import type { MarkRow } from '../../model/series.ts';
 import { resultWords } from './outcome-words.ts';
 import { say, tell, tellCheck } from '../strings/index.ts';
 
-/** What a person who does not see the page must hear, in one sentence. */
+/** One sentence to announce to a screen reader. */
 export interface News {
-  /** `urgent` is said at once, into whatever is being said. `minor` is the first to be left out when too much waits. */
+  /** The announcement's priority. `urgent` interrupts whatever is being said. `minor` is dropped first when too many are queued. */
   readonly weight: 'urgent' | 'major' | 'minor';
   readonly words: string;
 }
 
-/** What of the page it is told from. */
+/** The state of the page from which announcements are derived. */
 export interface Heard {
   readonly frame: Frame;
   readonly marks: readonly MarkRow[];
 }
 
-/** More than this at once is a number: nobody listens to a list of twenty. */
+/** The most sentences announced at once. The rest are only counted: nobody listens to a list of twenty. */
 const TOLD_MAX = 3;
 
 /**
- * What happened from one picture of the same run to a later one: violations, leaders, what was done, and the end. Going
- * back in time is no news.
+ * Returns the announcements for what happened between two frames of the same run: violations, leaders, actions, and the end. Going back in
+ * time gives none.
  */
 export function newsBetween(before: Heard, after: Heard): readonly News[] {
   if (after.frame.at < before.frame.at) return [];
@@ -33,7 +33,7 @@ export function newsBetween(before: Heard, after: Heard): readonly News[] {
   ];
 }
 
-/** What waited to be said, in order. Where that is too much, the newest and weightiest sentences stay, and the rest is counted. */
+/** Joins the queued announcements in order. If there are too many, the newest and most important are kept, and the rest are counted. */
 export function inOneBreath(waiting: readonly News[]): string {
   const isMinor = ({ weight }: News) => weight === 'minor';
   const ranked = [...waiting.filter(isMinor), ...waiting.filter((one) => !isMinor(one))];
@@ -60,7 +60,7 @@ function leaders(before: Frame, after: Frame): News[] {
     }));
 }
 
-/** Commands, faults and what was refused. */
+/** Returns the announcements of commands, faults, heals and refused commands. */
 function actions(before: Heard, after: Heard): News[] {
   const known = new Set(before.marks.map(nameOf));
   return after.marks
@@ -69,7 +69,7 @@ function actions(before: Heard, after: Heard): News[] {
     .map(({ kind, says }) => ({ weight: kind === 'refused' ? 'urgent' : 'major', words: `${tell(says)}.` }));
 }
 
-/** An action done while time stands still is a new mark at the same moment. */
+/** Returns a key that identifies a mark. The time alone is not enough: an action taken while paused adds a mark at the same moment. */
 function nameOf({ at, kind, says }: MarkRow): string {
   return `${at} ${kind} ${JSON.stringify(says)}`;
 }

@@ -2,18 +2,18 @@ import type { SimTime } from '../../model/time.ts';
 import type { Controller } from './controller.ts';
 import { narrate } from '../narration/narrate.ts';
 
-/** No sentence is meant to stand for less than this much of the viewer's time, in µs, so a search in such strides finds each. */
+/** The stride of the search for the next sentence, in real µs. No sentence is meant to be shown for less, so the search misses none. */
 const STRIDE_US = 1_700_000;
-/** So many strides are tried before the page gives up: a minute of most stories. */
+/** The search for the next sentence gives up after this many strides: a minute of most stories. */
 const STRIDES_MAX = 80;
 
-/** When the sentence at the playhead began. */
+/** Returns the time at which the sentence at the playhead began. */
 function sentenceSince({ store }: Controller): SimTime {
   const state = store.getState();
   return narrate(state, state.frame, state.cursor).at;
 }
 
-/** Plays until the next sentence has come, and pauses there. It also ends when anybody else pauses the run. */
+/** Plays until the next sentence appears, and pauses there. Also returns when something else pauses the run. */
 export async function playToCaption(controller: Controller, isWanted: () => boolean): Promise<void> {
   const { signal } = controller.run.store;
   await controller.idle();
@@ -31,7 +31,7 @@ export function goToCaption(controller: Controller, by: 1 | -1): Promise<void> {
   return jumpToCaption(controller, by);
 }
 
-/** The same jump, after which a run that was playing plays on. */
+/** Jumps to the next or previous sentence. Unlike with `goToCaption`, a run that was playing plays on. */
 export async function jumpToCaption(controller: Controller, by: 1 | -1): Promise<void> {
   const { store } = controller.run;
   store.setState({ isScrubbing: true });
@@ -58,10 +58,10 @@ async function searchCaption(controller: Controller, by: 1 | -1): Promise<void> 
   for (let i = 0; i < STRIDES_MAX && !controller.atEnd(); i++) {
     const at = store.getState().cursor + stride;
     await go(at);
-    // The visitor has gone elsewhere meanwhile.
+    // Give up if the user has moved the playhead meanwhile.
     if (Math.abs(store.getState().cursor - at) > stride && !controller.atEnd()) return;
     if (since() <= known) continue;
-    // A stride may have passed more than one sentence.
+    // A stride may have passed more than one sentence, so search back for the first.
     let next = since();
     for (await go(next - 1); since() > known && since() < next; await go(next - 1)) next = since();
     await go(next);

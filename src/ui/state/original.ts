@@ -5,13 +5,16 @@ import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
 import type { Viewpoint } from '../../scenario/link/viewpoint.ts';
 import type { UiState } from './store.ts';
 
-/** The first story plays before the library is fetched. */
+/**
+ * Returns the scenario as it was before the user's changes. The opening story is returned directly, so that it plays before the library is
+ * fetched.
+ */
 export async function fetchOriginal(scenario: ScenarioDoc, clicks?: readonly number[]): Promise<Original> {
   if (scenario === aStoreDies) return scenario;
   return (await import('../../scenario/library/original.ts')).originalOf(scenario, clicks);
 }
 
-/** The visitor's own commands, as part of a viewpoint. It is empty until the original is known. */
+/** Returns the indexes of the user's own commands, as part of a viewpoint. Empty until the original scenario is known. */
 export function clicksOf({
   original,
   commands,

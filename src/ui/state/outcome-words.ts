@@ -6,7 +6,7 @@ import { isOfDisaster } from '../../model/verdict.ts';
 import type { Caveat } from '../../model/verdict.ts';
 import { say, tell } from '../strings/index.ts';
 
-/** The result in a few words. Before anything has run, nothing holds. */
+/** Returns the run's result in a few words. At time 0 it says that the run has not begun, rather than that its guarantees hold. */
 export function resultWords(outcome: Outcome): string {
   const { result, atMs, safety } = outcome;
   const wait = badgeWait(outcome);
@@ -16,12 +16,12 @@ export function resultWords(outcome: Outcome): string {
   return result === 'ok' ? words.ok(safety.judged) : words.results[result];
 }
 
-/** A result has the patience of a final verdict. Until it changes, the badge says what waits. */
+/** Returns the wait that the badge shows while the result is still ok. The result is as slow to change as a final verdict. */
 export function badgeWait(outcome: Outcome): Wait | undefined {
   return outcome.result === 'ok' ? waitsOf(outcome)[0] : undefined;
 }
 
-/** What kind of caveat it is, and which action caused it. */
+/** Returns a caveat's title: its kind, and the action that caused it. */
 export function caveatTitle({ kind, cause, says }: Caveat): string {
   if (kind === 'not-judged') return say.header.notJudged;
   const damage = isOfDisaster(says) ? say.header.lostInDisaster : say.header.damage;

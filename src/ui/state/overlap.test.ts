@@ -15,7 +15,7 @@ const put = (key: string): Action => ({ do: 'put', key, value: '1' });
 
 type TestPage = Awaited<ReturnType<typeof loaded>>;
 
-/** A page whose seeks take one portion for each second. */
+/** Returns a test page whose seeks take one chunk for each simulated second. */
 async function slowPage(): Promise<TestPage> {
   const page = await loaded();
   page.engine.portion = S;
@@ -45,12 +45,15 @@ const REQUESTS = {
       controller.run.prepare({ ...scenario, seed: n }, n * S, () => true),
       controller.load({ ...scenario, seed: n }, { ...START, at: n * S }),
     ]),
-  // A pause cuts the last seek short by design, so here it follows a request that is none.
+  // A pause cuts the last seek short by design, so here the pause follows a request that is not a seek.
   actAndPause: ({ controller }) =>
     Promise.all([controller.act(put('p')), Promise.resolve(controller.pause())]),
 } satisfies Record<string, (page: TestPage, n: number) => Promise<unknown>>;
 
-/** Branches are left out: they say how far a future was computed, and an overtaken seek computes less. */
+/**
+ * Returns the page's final state, for comparison. Branches are left out: they record how far the run was computed, and an interrupted seek
+ * computes less.
+ */
 function endOf({ store, engine, crashes, host }: TestPage) {
   const { scenario, commands, versions, cursor, shownAt, playing, rate, pendingSeek, opening } =
     store.getState();

@@ -1,14 +1,14 @@
-/** The page's clock, animation frames and cores; a test gives its own. */
+/** The page's clock, animation frames and number of cores. Tests supply their own. */
 export interface Host {
   cores(): number;
   now(): number;
-  /** The clock moves only in steps, and each waits for the engine. */
+  /** True while a video is recorded: the clock then moves only in steps, and each step waits for the engine. */
   isHeld?(): boolean;
   requestFrame(callback: () => void): number;
   cancelFrame(id: number): void;
 }
 
-/** While a video is recorded, the clock stands at `heldMs`. Afterwards it runs on from there. */
+/** The page clock's frozen time while a video is recorded; else null. Afterwards the clock runs on from this time. */
 let heldMs: number | null = null;
 let offsetMs = 0;
 

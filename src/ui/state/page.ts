@@ -18,16 +18,16 @@ import { fetchOriginal } from './original.ts';
 import type { UiStore } from './store.ts';
 import { lessonAddress, viewpointOf } from './viewpoint.ts';
 
-/** What panes are given: the state, who moves it, and the actions that need both and the browser. */
+/** What every pane gets from the page: the store, the controller, the engine, and the actions that also need the browser. */
 export interface Page {
   readonly store: UiStore;
   readonly controller: Controller;
   readonly engine: EngineCalls;
-  /** Another engine in a worker of its own, for other runs than the open one. It is closed at the latest when `owner` is aborted. */
+  /** Starts another engine in its own worker, for runs other than the open one. It is closed at the latest when `owner` is aborted. */
   startSpareEngine(owner: AbortSignal): SpareEngine;
-  /** A worker for the runs of a hunt, a layout or a trade-off. Whoever starts it closes it. */
+  /** Starts a worker for the runs of a hunt, a layout or a trade-off. The caller closes it. */
   startJobWorker(): Pick<EngineCalls, 'huntJob' | 'layoutJob' | 'pointJob'> & { close(): void };
-  /** SQLite with the rows of a simulated database: fetched when it is asked for. Whoever opens it closes it. */
+  /** Opens SQLite, which is fetched on demand, with the rows of a simulated database. The caller closes it. */
   openDatabase(process: ProcessId): Promise<Database>;
   openStep(place: PathPlace, stop?: number): void;
   /** Opens the lesson about the first screen. */
@@ -35,37 +35,40 @@ export interface Page {
   openStory(id: string): void;
   /** Opens an address of this page. Unlike a followed link, it leaves the history of an embed's host alone. */
   openFragment(fragment: string): void;
-  /** Plays from the start, or stands at the moment of `viewpoint` unless `play` is set. */
+  /** Opens a scenario and plays it from the start. With a `viewpoint`, it opens paused at that moment unless `play` is set. */
   openDocument(scenario: ScenarioDoc, viewpoint?: Viewpoint, play?: boolean): Promise<void>;
   /** The link to this run at this moment with this selection. */
   link(): Promise<Result<string>>;
   linkTo(address: Address): Promise<Result<string>>;
-  /** Copies the link to this run, or to an address, or one that is still being made. Call it during the click, or WebKit refuses. */
+  /**
+   * Copies a link to the clipboard: to this run, to an address, or a link that is still being made. Call this during the click, or WebKit
+   * refuses.
+   */
   copyLink(wanted?: Address | Promise<Result<string>>): Promise<void>;
   /** Opens the present address in the site's newest release. */
   openInNewest(): void;
 
-  /** A scenario document from a file of the person's; what is wrong with it is said in one line. */
+  /** Opens a scenario document from a user's file. Fails with a one-line message. */
   openFile(file: File): Promise<Result<true>>;
-  /** The page and the run of a link as one document that opens without a server. */
+  /** Packs the page and a link's run into one HTML file that opens without a server. */
   oneFile(link: Promise<Result<string>>): Promise<Result<Blob>>;
 
   setTheme(choice: ThemeChoice): void;
-  /** Resolves when every word of the page is in that language. */
+  /** Switches the page's language. Resolves when all of the page's text is in that language. */
   setLanguage(language: Language): Promise<void>;
   restart(): void;
-  /** A bug of ours showed itself: stop and say so. */
+  /** Stops the page and shows the crash alert, after a bug in Raftide. */
   crashed(error: unknown): void;
 }
 
-/** What Copy link gives, from `#` on. */
+/** Returns the link that Copy link gives, from `#` on. */
 export async function copiedLink({
   controller,
   engine,
   store,
 }: Pick<Page, 'controller' | 'engine' | 'store'>): Promise<Result<string>> {
   await controller.retelling;
-  // A reload returns to the Your turn stop, but a link has the reader's commands.
+  // During Your turn, link to the run with the reader's commands, although a reload returns to the lesson's stop.
   const step = isReadersTurn(store.getState()) ? null : lessonAddress(store.getState());
   return step === null
     ? makeLink(engine, store)
@@ -86,12 +89,12 @@ export async function makeLink(
     scenario.commands,
     store.getState().original ?? (await fetchOriginal(scenario)),
   );
-  // A crashed engine has none, and in a trade-off it is that of another run.
+  // The link gets no fingerprint if the engine has crashed, or in a trade-off, where the engine holds another run.
   const print = runner ? null : await engine.print(viewpoint.at ?? store.getState().newest).catch(() => null);
   return writeAddress(runAddress(scenario, { ...viewpoint, clicks, ...runner?.viewpoint }, print));
 }
 
-/** Everything is drawn anew with the theme; the choice is kept for the next visit when `keep`. */
+/** Applies a theme to the page. With `keep`, the choice is saved for the next visit. */
 export function applyTheme(store: UiStore, choice: ThemeChoice, keep: boolean): void {
   const theme = resolveTheme(choice);
   document.documentElement.dataset['theme'] = theme;
@@ -99,7 +102,7 @@ export function applyTheme(store: UiStore, choice: ThemeChoice, keep: boolean): 
   store.setState({ themeChoice: choice, theme });
 }
 
-/** Everything is drawn anew in `language`; the choice is kept for the next visit when `keep`. */
+/** Switches the page to `language`. With `keep`, the choice is saved for the next visit. */
 export async function applyLanguage(store: UiStore, language: Language, keep: boolean): Promise<void> {
   await speak(language);
   if (keep) storeLanguage(language);

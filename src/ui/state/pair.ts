@@ -2,7 +2,7 @@ import { framedLesson, stopsOf } from './lesson.ts';
 import { brokenRuleOf, hidesRun } from './screen.ts';
 import type { UiState } from './store.ts';
 
-/** The screen shows what breaks without a rule, and that is not computed yet. */
+/** True if the screen is to show what breaks without a rule, and the pair of runs for that is not computed yet. */
 export function awaitsPair(state: UiState): boolean {
   const { phase, screen, embed, pairedRule } = state;
   if (phase !== 'ready' || hidesRun(screen) || (embed ?? 'story') !== 'story') return false;

@@ -10,7 +10,7 @@ import type { Page } from './page.ts';
 
 interface Pasted {
   readonly readings: readonly Reading[];
-  /** Texts that wait to be read. */
+  /** The number of files that have yet to be read. */
   readonly waiting: number;
   readonly zoneLabel: string | null;
   readonly keepNames: boolean;
@@ -18,7 +18,7 @@ interface Pasted {
   readonly plan: string;
 }
 
-/** What a person has brought of a real cluster. It lasts as long as the page and is stored nowhere. */
+/** The store of what the user has pasted or dropped about a real cluster. It lasts as long as the page and is saved nowhere. */
 export const pasted = createStore<Pasted>(() => ({
   readings: [],
   waiting: 0,
@@ -27,7 +27,7 @@ export const pasted = createStore<Pasted>(() => ({
   plan: '',
 }));
 
-/** The example's reading: it makes way for the first real text, or the two would add up. */
+/** The parsed example text. The first real text replaces it, or the two would be combined into one cluster. */
 let example: Reading | null = null;
 
 export function addExample(name: string): void {
@@ -35,7 +35,7 @@ export function addExample(name: string): void {
   pasted.setState({ readings: [example] });
 }
 
-/** All at once, so that the facts of a large cluster are worked out once. */
+/** Reads the files and adds them in one update, so that the facts of a large cluster are computed once. */
 export async function addFiles(files: readonly File[]): Promise<void> {
   pasted.setState(({ waiting }) => ({ waiting: waiting + files.length }));
   const added: Reading[] = [];
@@ -55,7 +55,7 @@ async function readingOf(file: File): Promise<Reading> {
   return readText(name, decodeText(new Uint8Array(buffer)));
 }
 
-/** A scenario document runs; anything else that is dropped is inspected. */
+/** Handles dropped files: a single scenario document is run; anything else is read as a dump of a real cluster. */
 export async function openDropped(files: readonly File[], page: Page): Promise<void> {
   const [only] = files;
   if (only === undefined) return;
@@ -68,7 +68,7 @@ export async function openDropped(files: readonly File[], page: Page): Promise<v
   }
 }
 
-/** By its version, so that a document with a mistake is still told what the mistake is. */
+/** True if the file has a version field. Nothing else is checked, so that an invalid scenario still gets a scenario's error message. */
 async function isScenario(file: File): Promise<boolean> {
   const head = await file
     .slice(0, LIMITS.fileBytes)

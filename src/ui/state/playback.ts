@@ -13,11 +13,11 @@ import type { Turns } from './turns.ts';
 
 /** Worker time per animation frame: leaves room for painting at 60 Hz. */
 const BUDGET_MS = 10;
-/** When the engine cannot keep the wished speed, simulated time matters more than smoothness. */
+/** The larger time budget per frame for when the engine cannot keep up: then simulated time matters more than smoothness. */
 const BUDGET_BEHIND_MS = 30;
-/** A frame of a video waits for the engine. */
+/** The time budget per frame while a video is recorded, when each frame waits for the engine. */
 const BUDGET_RECORDING_MS = 60_000;
-/** A page that was hidden must not leap when it comes back. */
+/** The most real time that one frame counts for, so that a page that was hidden does not jump ahead when it comes back. */
 const LONGEST_FRAME_MS = 100;
 
 export const PAUSED = { playing: false, achievedRate: null } as const satisfies Partial<UiState>;
@@ -40,13 +40,13 @@ interface Parts extends Pick<RunParts, 'engine' | 'host' | 'crashed'> {
 
 /** Moves the playhead on each animation frame while `playing` is set and no request is queued, with at most one `advance` in flight. */
 export class Playback {
-  /** While it is set, playing pauses where its condition becomes true, and notes by what. */
+  /** While set, playback pauses when `condition` becomes true, and records in `met` what met it. */
   watch: { readonly condition: RunCondition; met: string | null } | null = null;
   isAdvancing = false;
 
   private frameRequest: number | null = null;
   private lastTick = 0;
-  /** The last advance spent its budget before it reached its target. */
+  /** True if the last advance spent its time budget before it reached its target. */
   private isBehind = false;
 
   constructor(private readonly parts: Parts) {
@@ -54,7 +54,7 @@ export class Playback {
     parts.store.signal.addEventListener('abort', () => this.stop());
   }
 
-  /** The time spent paused or on a request is not made up for. */
+  /** Restarts the playback clock, so that time spent paused or on a request is not made up for. */
   restartClock(): void {
     this.lastTick = this.parts.host.now();
     this.parts.publisher.forgetRate();
@@ -75,7 +75,7 @@ export class Playback {
     const { store, host, turns } = this.parts;
     this.frameRequest = host.requestFrame(this.onFrame);
     const { frame, cursor, rate, pace, untilUs } = store.getState();
-    // While the engine works, time adds up: the next answer catches up with it.
+    // While the engine is busy, elapsed time accumulates, and the next advance catches up.
     if (frame === null || turns.length > 0 || this.isAdvancing) return;
     if (isAtEnd(store.getState())) {
       store.setState(PAUSED);
@@ -88,7 +88,7 @@ export class Playback {
     this.lastTick = now;
     const target = Math.min(untilUs, playOn(pace, cursor, elapsed * 1_000, rate));
     if (target < frame.validUntil && target < untilUs) {
-      // Otherwise this move and the last would share one picture, and the next frame would have none.
+      // Paint the previous move first. Otherwise both moves would share one paint, and the next frame would have none.
       flushPaints();
       store.setState({ cursor: target });
       this.follow();
@@ -97,7 +97,7 @@ export class Playback {
     }
   };
 
-  /** React and the queries follow the playhead, each at its own pace. */
+  /** Lets React and the panes' queries follow the playhead, each at its own throttled rate. */
   private follow(): void {
     const { publisher, story, questions } = this.parts;
     publisher.show(false);
@@ -116,7 +116,7 @@ export class Playback {
         ? engine.advance(Math.floor(target), budgetMs)
         : engine.runUntil(watch.condition, budgetMs, Math.floor(target)));
       this.isBehind = moved.frame.at < Math.floor(target);
-      // A pause or a request that came meanwhile has the last word.
+      // Drop the answer if a pause or another request came meanwhile.
       if (this.frameRequest === null || turns.length > 0) return;
       const met = moved.met ?? null;
       if (watch !== null) watch.met = met;

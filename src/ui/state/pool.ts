@@ -5,7 +5,7 @@ export interface JobWorker<Job, Answer> {
 
 const WORKERS_MAX = 4;
 
-/** One core is left to the page. */
+/** Returns how many workers to start, leaving one core to the page. */
 export function workersFor(cores: number): number {
   return Math.max(1, Math.min(WORKERS_MAX, cores - 1));
 }
@@ -22,7 +22,7 @@ export class Pool<Job, Answer> {
     private readonly size: number,
   ) {}
 
-  /** False from `onAnswer` ends the work. */
+  /** Runs the jobs, and calls `onAnswer` with each answer. If `onAnswer` returns false, the remaining jobs are dropped. */
   readonly runJobs = (
     jobs: readonly Job[],
     onAnswer: (answer: Answer, index: number) => boolean,
@@ -35,7 +35,7 @@ export class Pool<Job, Answer> {
           const index = next++;
           const answer = await this.run(job, () => isWanted);
           if (answer !== null && isWanted && onAnswer(answer, index)) continue;
-          // The next jobs need not wait for those that other workers are still doing.
+          // Resolve at once, so that the caller's next jobs need not wait for jobs still running on other workers.
           isWanted = false;
           resolve();
         }
@@ -67,7 +67,7 @@ export class Pool<Job, Answer> {
     for (const each of this.waiting.splice(0)) each();
   }
 
-  /** Null when the pool is closed, or the job is no longer wanted. */
+  /** Runs one job on the next free worker. Resolves to null if the pool is closed, or the job is no longer wanted. */
   private async run(job: Job, isWanted: () => boolean): Promise<Answer | null> {
     while (this.state !== 'closed' && isWanted()) {
       const worker = this.take();

@@ -6,7 +6,7 @@ import type { UiState } from './store.ts';
 
 const KEY = 'raftide.course';
 
-/** A step, or Explain this screen. It is finished once the reader has seen its last stop in this browser. */
+/** A step of the course, or the lesson Explain this screen. It counts as finished once the reader has seen its last stop in this browser. */
 type Part = PathPlace | 'explain';
 
 const nameOf = (part: Part) => (part === 'explain' ? part : `${part.design}/${part.step}`);
@@ -29,13 +29,16 @@ export function nextStep(paths: readonly PathId[] = PATH_IDS): PathPlace | undef
   return paths.flatMap(stepsOf).find((step) => !isFinished(step));
 }
 
-/** Where a path's ending leads: to the following path, and after the last to one that was left out. */
+/**
+ * Returns the step that follows a path's ending: the first of the next path or, after the last path, the first unfinished step of the
+ * others.
+ */
 export function stepAfter(path: PathId): PathPlace | undefined {
   const design = PATH_IDS[PATH_IDS.indexOf(path) + 1];
   return design === undefined ? nextStep(PATH_IDS.slice(0, -1)) : { design, step: 1 };
 }
 
-/** A design's trade-off follows its path, so it leads on for a reader who has seen that path's end. */
+/** Returns the path to suggest after a design's trade-off, if the reader has finished that design's path, which the trade-off follows. */
 export function lessonAfterTradeOff({ tradeOff, scenario }: UiState): PathId | undefined {
   const design = tradeOff === null ? undefined : designListing(scenario?.id ?? '');
   return design !== undefined && stepsOf(design).slice(-1).every(isFinished)

@@ -10,7 +10,7 @@ export function selectRange({ store }: Controller, range: TimeRange | null): voi
   store.setState({ range, draggedRange: null, ...(range === null && { rangeTable: null }) });
 }
 
-/** Fills the chart with a range, or with null returns to its usual window. The chart ends at the playhead, so that goes to the range's end. */
+/** Zooms the chart to a range; null restores the default window. The chart ends at the playhead, so the playhead moves to the range's end. */
 export async function zoomTo(controller: Controller, zoom: TimeRange | null): Promise<void> {
   controller.store.setState({ zoom });
   if (zoom === null) return;

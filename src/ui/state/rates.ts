@@ -1,9 +1,9 @@
-/** Speeds of the page, in simulated seconds per second of the viewer. Consensus lives in milliseconds, so slow motion is the norm. */
+/** The playback speeds, in simulated seconds per real second. Consensus takes milliseconds, so most speeds are slow motion. */
 export const RATES: readonly number[] = [
   0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 100,
 ];
 
-/** From here on the page asks for as much as the engine can compute. */
+/** The top playback speed, at which the page plays as fast as the engine can compute. */
 export const RATE_MAX = 100;
 
 /** Index of the listed speed nearest to `rate` on a logarithmic scale. */

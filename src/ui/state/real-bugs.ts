@@ -4,7 +4,7 @@ import { bugsOf } from '../../scenario/library/known-bugs.ts';
 import type { RuleSpec } from '../../scenario/rules/index.ts';
 import { ruleOf } from './rules.ts';
 
-/** A story that is based on a public report. */
+/** A story that is based on a public bug report. */
 export interface RealBug {
   readonly story: StoryId;
   readonly reports: readonly string[];
@@ -12,7 +12,7 @@ export interface RealBug {
   readonly rule: RuleSpec | null;
 }
 
-/** In the order of the gallery's list and of Next bug. Those with a broken run come first. */
+/** The stories of real bugs, in the order of the gallery's list and of Next bug. Those with a rule to break come first. */
 export const REAL_BUGS: readonly RealBug[] = CATALOGUE.flatMap(({ id }) => {
   const reports = bugsOf(id).flatMap((bug) => bug.reports);
   return reports.length === 0 ? [] : [{ story: id, reports, rule: ruleOf(id) }];
@@ -22,18 +22,18 @@ export function realBugOf(story: string | undefined): RealBug | null {
   return REAL_BUGS.find((bug) => bug.story === story) ?? null;
 }
 
-/** A story may have other rules than that of its bug. */
+/** Returns the story's real bug if switching `rule` off shows it; else null. A story may also be about other rules. */
 export function bugShownBy(story: string | undefined, rule: string): RealBug | null {
   const bug = realBugOf(story);
   return bug?.rule?.id === rule ? bug : null;
 }
 
-/** The last bug leads back to the first. */
+/** Returns the next real bug, wrapping from the last to the first. */
 export function bugAfter(bug: RealBug): RealBug {
   return REAL_BUGS[(REAL_BUGS.indexOf(bug) + 1) % REAL_BUGS.length] ?? bug;
 }
 
-/** The address of its broken run, or of its story if it has no rule. */
+/** Returns the address of a bug's run with its rule switched off, or of its story if the bug has no rule. */
 export function bugHref({ story, rule }: RealBug): string {
   return rule === null ? `#/${story}` : `#/${story}?break=${rule.id}`;
 }

@@ -8,7 +8,7 @@ import { say } from '../strings/index.ts';
 import type { Controller } from './controller.ts';
 import { clicksOf } from './original.ts';
 
-/** Builds the open run again with other settings or rules, and goes on from the same moment. All that was done to it stays. */
+/** Rebuilds the open run with other settings or rules, and goes on from the same moment. All commands are kept. */
 export async function rerun(
   controller: Controller,
   change: (open: ScenarioDoc) => Partial<Pick<ScenarioDoc, 'config' | 'rules'>>,
@@ -26,16 +26,19 @@ export async function rerun(
 /** Long enough for a restarted process to catch up, on fast timers. */
 const SETTLED_US = 3 * US_PER_S;
 
-/** The quiet time that a switch to this run has left out at `at`. Switching back adds it again. */
+/** For a scenario made by a switch of timers: the idle time that the switch skipped at `at`. Switching back adds that time again. */
 const skipped = new WeakMap<ScenarioDoc, { readonly at: SimTime; readonly us: number }>();
 
-/** Production timers take ten times as long to compute, so a switch stops once the last command has shown its cost. */
+/** Returns when the last command has shown its cost. A switch to production timers, which take ten times as long to compute, stops there. */
 function quietFrom(scenario: ScenarioDoc, now: SimTime): SimTime {
   const past = scenario.commands.filter(({ at }) => at <= now);
   return Math.max(expectedAnswerAt(past, scenario), (past.at(-1)?.at ?? 0) + SETTLED_US);
 }
 
-/** Runs the scenario again on other timers, up to the matching moment. Undo would bring back commands at the former pace, so it starts empty. */
+/**
+ * Runs the scenario again on other timers, up to the matching moment. The undo history is cleared, since its commands have times for the
+ * old timers.
+ */
 export async function switchTimers(controller: Controller, timers: Timers): Promise<void> {
   const loaded = await controller.reopen(async (state, now) => {
     const { momentWithTimers, withTimers } = await import('../../scenario/document/with-timers.ts');

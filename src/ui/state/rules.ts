@@ -8,14 +8,14 @@ import type { UiState } from './store.ts';
 
 const isShownBy = (rule: RuleSpec, story: string): boolean => rule.story === story || rule.alsoIn === story;
 
-/** The first rule that this story is about; null: it is about none. */
+/** Returns the first rule that a story is about; null if there is none. */
 export function ruleOf(story: string): RuleSpec | null {
   return BREAKABLE_RULES.find((rule) => isShownBy(rule, story)) ?? null;
 }
 
 /**
- * What the open run offers to explain; null if nothing. A story is known to show its own rule. In any other run that is broken, or
- * lacks a rule, experiments must find out which one matters.
+ * Returns the rule whose breaking the open run offers to explain; null if there is none. A story is known to show its own rule. For any
+ * other run that is broken, or lacks a rule, returns `WHY`: experiments must find out which rule matters.
  */
 export function ruleFor({
   scenario,
@@ -33,12 +33,12 @@ export function ruleFor({
   return ruleToReturnTo({ scenario, ruleLeft }) ?? (isKnown ? own.id : found);
 }
 
-/** As far as the run has been computed. */
+/** True if the run has a violation or another finding, as far as it has been computed. */
 export function isBroken({ marks, shown }: Pick<UiState, 'marks' | 'shown'>): boolean {
   return marks.some(({ kind }) => kind === 'violation') || (shown !== null && hasFindings(shown.outcome));
 }
 
-/** The rule whose cards have opened this run, unless the visitor has switched it back on since. */
+/** Returns the rule from whose explanation this run was opened; null if there is none, or the user has switched the rule back on. */
 export function ruleToReturnTo({
   scenario,
   ruleLeft,
@@ -46,12 +46,12 @@ export function ruleToReturnTo({
   return scenario === null || ruleLeft === null || holds(scenario.rules, ruleLeft) ? null : ruleLeft;
 }
 
-/** A rule that a check guards. One without a story is broken in the open run. */
+/** Returns the rule with this id, if a check guards it; else null. A rule without a story of its own is broken in the open run. */
 export function ruleById(id: string): RuleSpec | null {
   return GUARDED_RULES.find((rule) => rule.id === id) ?? null;
 }
 
-/** The next one of the same story, else of the next story; behind the last comes the first. */
+/** Returns the next rule of the same story, else the first of the next story, wrapping around at the end. */
 export function ruleAfter(rule: RuleSpec): RuleSpec {
   const stories = [...new Set(BREAKABLE_RULES.map(({ story }) => story))];
   const order = stories.flatMap((story) => BREAKABLE_RULES.filter((each) => each.story === story));

@@ -35,7 +35,7 @@ export interface Notice {
   readonly id: number;
   readonly tone: 'info' | 'problem';
   readonly text: string;
-  /** A link to How it works follows the text. */
+  /** The design to whose How it works path the toast links, after its text. */
   readonly leadsTo?: DesignId | undefined;
 }
 
@@ -45,8 +45,8 @@ export type VariantProgress =
   | { readonly stage: 'done'; readonly sides: Sides; readonly to: SimTime };
 
 /**
- * What the page knows of its open run. It is replaced whole when another run opens. `frame`, `cursor` and `newest` change on every
- * animation frame and are drawn by canvases that subscribe; `shown`, `shownAt` and `shownNewest` are the same a few times a second, for React.
+ * The state of the open run, replaced whole when another run opens. `frame`, `cursor` and `newest` change on every animation frame, and are
+ * drawn by canvases that subscribe. `shown`, `shownAt` and `shownNewest` are copies of them for React, updated a few times a second.
  */
 export interface RunState extends Choices {
   readonly scenario: ScenarioDoc | null;
@@ -59,92 +59,98 @@ export interface RunState extends Choices {
   readonly newest: SimTime;
   readonly shownNewest: SimTime;
   readonly marks: readonly MarkRow[];
-  /** What is done to the run, in order: a link carries this and nothing of `versions`. */
+  /** The run's commands, in order. A link carries these, but nothing of `versions`. */
   readonly commands: Commands;
   readonly versions: Versions;
-  /** What the run is being played up to; null when it is not. */
+  /** The condition that a run-until search is waiting for; null if no search is under way. */
   readonly waiting: RunCondition | null;
-  /** A command being moved along the timeline. */
+  /** The command that is being dragged along the timeline; else null. */
   readonly draft: Draft | null;
-  /** The command whose words and moment are being changed. */
+  /** The index of the command whose action and time are being edited; else null. */
   readonly editing: number | null;
   /** The new action whose form is open. */
   readonly asking: Question | null;
   /** Newest keyframe at or before the cursor: where a crashed engine is restarted. */
   readonly keyframeAt: SimTime;
   readonly tryNext: string;
-  /** A seek that is still being computed, and how far it has come. The picture stays where it was meanwhile. */
+  /** A seek that is still being computed, and how far it has got. Meanwhile the page keeps showing the old frame. */
   readonly pendingSeek: { readonly from: SimTime; readonly to: SimTime; readonly at: SimTime } | null;
-  /** The playhead is being dragged, or moved in several seeks. A run that plays waits until that is over. */
+  /** True while the playhead is being dragged, or moved in several seeks. Playback waits until that is over. */
   readonly isScrubbing: boolean;
-  /** Simulated seconds per second of the viewer. */
+  /** The playback speed, in simulated seconds per real second. */
   readonly rate: number;
-  /** What the engine really achieves while playing; null before it is known. */
+  /** The playback speed that the engine really achieves; null before it is measured. */
   readonly achievedRate: number | null;
   readonly selection: EntityRef | null;
-  /** What Log and Messages are narrowed to: the last selection that is not a message. */
+  /** The entity by which the Log and Messages tools filter: the last selection that is neither a message nor a transaction. */
   readonly focus: EntityRef | null;
   readonly inspection: Inspection | null;
-  /** The same thing before the last step, for what changed. */
+  /** The selection's inspection before the last step, so that the inspector can show what changed. */
   readonly inspectionBefore: Inspection | null;
-  /** Of the selected write; null until it has been replayed, and `missing` if the run has had no such write. */
+  /** The waterfall chart of the selected write or lag; null until it is computed, and `missing` if the run has no such write or lag. */
   readonly waterfall: Waterfall | LagWaterfall | 'missing' | null;
   readonly series: SeriesWindow | null;
-  /** A design's run beside its baseline, as last measured; and whether that is being done now. */
+  /** The latest comparison of a design's run with its baseline. `isComparing` is true while one is being computed. */
   readonly comparison: Compared | null;
   readonly isComparing: boolean;
-  /** The comparison with a variant of this run. `until` is its end as it was typed. */
+  /** The comparison with a variant of this run. `until` is the comparison's end time, as the user typed it. */
   readonly variant: (VariantProgress & { readonly until: string; readonly stop: () => void }) | null;
-  /** The range that is being dragged over the chart, and the figures of the one that is selected. */
+  /** The time range that is being dragged over the chart. `rangeTable` has the metrics of the selected range. */
   readonly draggedRange: TimeRange | null;
   readonly rangeTable: RangeTable | null;
   readonly heat: HeatWindow | null;
-  /** The piece of the run that the space-time diagram draws. */
+  /** The data of the time range that the space-time diagram draws. */
   readonly spaceTime: SpaceTime | null;
   readonly log: LogWindow | null;
-  /** What the console was answered. */
+  /** The trace records with the answers that the console shows. */
   readonly console: TraceWindow | null;
-  /** Null until it is open and has been asked for. */
+  /** The data of the sorter's view; null until that view has been opened and fetched. */
   readonly sorter: SorterView | null;
   /** The run that the captions were written for; null until it is known. */
   readonly original: Original | null;
   /** The trace records from which the story's subject is drawn. */
   readonly subjectRecords: readonly TraceRecord[];
   readonly openLog: OpenLog | null;
-  /** From here on the story view tells the run from its trace; null until `original` is known. */
+  /** The time from which the story view narrates the run from its trace; null until `original` is known. */
   readonly tracedFrom: SimTime | null;
-  /** When the written captions come; null until the engine has been asked. */
+  /** The times at which the written captions appear; null until they have been looked up. */
   readonly captionTimes: CaptionTimes | null;
-  /** The commands that the story view's sentence is about, and the run compared with and without them. */
+  /** The commands that the story view's sentence is about. `experiment` compares the run with and without them. */
   readonly episode: Episode | null;
-  /** The episode that a script waits for. It is told to its end, even if the story's next command comes first. */
+  /** The episode that a script waits for. It is narrated to its end, even if the story's next command comes first. */
   readonly heldEpisode: Episode | null;
   readonly experiment: ExperimentState | null;
   readonly followed: FollowedWrite | null;
-  /** The visitor's newest write. */
+  /** The progress of the user's newest `put` or `delete`. */
   readonly ownWrite: OwnWrite | null;
-  /** The name or start ts of the transaction that was selected last. It is followed while other things are selected. */
+  /** The name or start ts of the transaction that was selected last. It stays followed while other entities are selected. */
   readonly followedTxn: string | null;
   readonly txnLives: readonly TxnLife[];
   /** A script's caption, shown in place of the page's sentence. */
   readonly ownCaption: string | null;
-  /** The verb that was clicked, until the engine has answered. */
+  /** The action of the button that was just clicked, until the engine has answered. */
   readonly clicked: Action | null;
   readonly journal: JournalWindow | null;
   readonly delivered: readonly RaftMessageRow[];
-  /** The arrows of the paused stage, and the key of the one whose card is open. */
+  /** The clickable message arrows of the paused stage. `openArrow` is the key of the one whose card is open. */
   readonly arrows: readonly ArrowSpot[];
   readonly openArrow: string | null;
-  /** Where the run plays slower or faster than `rate`, and whether the visitor has skipped that for this episode. */
+  /**
+   * The time ranges in which the run plays slower or faster than `rate`. `skipped` is true if the user has turned those off for this
+   * episode.
+   */
   readonly pace: readonly Stretch[];
   readonly skipped: boolean;
-  /** The Region that was selected last. The verbs keep it while a store or a capture is selected. */
+  /** The Region that was selected last. The action buttons (verbs) keep working on it while a store or a capture is selected. */
   readonly lastRegion: RegionRow | null;
-  /** The chart stands still while its timeline is dragged. */
+  /** The chart's time window, frozen while its timeline is dragged; else null. */
   readonly heldWindow: TimeWindow | null;
-  /** From here on the run is another one than the sender of its link saw, as far as the engine knows; null: it is the same. */
+  /** The time from which the run differs from what the sender of its link saw, as far as the engine knows; null if it does not differ. */
   readonly differsFrom: SimTime | null;
-  /** The warning about a link of another release: its run may differ, or differs from this moment on. Null: none, or it was dismissed. */
+  /**
+   * The warning about a link from another release: that its run may differ, or the time from which it differs. Null if there is none, or it
+   * was dismissed.
+   */
   readonly linkNote: 'may-differ' | SimTime | null;
   readonly toasts: readonly Notice[];
 }

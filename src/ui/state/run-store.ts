@@ -1,6 +1,9 @@
 import type { UiState, UiStore } from './store.ts';
 
-/** The store as one run sees it. Once that run is left, its late answers change nothing and its listeners are gone. */
+/**
+ * The UI store, scoped to one run. Once that run is closed, `setState` does nothing and its listeners are removed, so late answers change
+ * nothing.
+ */
 export interface RunStore {
   readonly signal: AbortSignal;
   getState(): UiState;

@@ -17,14 +17,14 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { CHOICE_KEYS } from '../../scenario/link/choices.ts';
 import { kindsToKeep } from '../subjects/for-story.ts';
 
-/** Worker time for the first portion of a seek, which is all that most seeks need. */
+/** The worker's time budget for the first chunk of a seek, which is all that most seeks need. */
 const BUDGET_SEEK_MS = 30;
-/** Worker time for each further portion. */
+/** The worker's time budget for each chunk of a seek after the first. */
 export const BUDGET_TRAVEL_MS = 100;
-/** Worker time for a portion of the next run: no request of this one waits longer. */
+/** The worker's time budget for a chunk of precomputing the next run, which is the longest that a request of the open run waits. */
 const BUDGET_PREPARE_MS = 15;
 
-/** When one of these changes, the page shows something that the engine has not been asked for yet. */
+/** The state fields whose change means that the panes' data must be fetched from the engine again. */
 const QUERY_INPUTS = [
   'screen',
   'lesson',
@@ -34,24 +34,24 @@ const QUERY_INPUTS = [
   ...CHOICE_KEYS,
 ] as const satisfies readonly (keyof UiState)[];
 
-/** What the page lends to each of its runs. */
+/** The page's services that each of its runs uses. */
 export interface RunParts extends Pick<Page, 'store' | 'engine' | 'startSpareEngine' | 'crashed'> {
   readonly host: Host;
 }
 
-/** Owns all that works for the open run: its playback, its queries and its baseline's worker. `close` ends them together. */
+/** Owns everything that works for the open run: its playback, its queries and its baseline's worker. `close` ends them together. */
 export class Run {
   readonly store: RunStore;
   readonly publisher: FramePublisher;
   readonly playback: Playback;
-  /** Has the next run's baseline. That run takes it over, and closes it. */
+  /** The spare engine with the next run's precomputed baseline. The next run takes the engine over, and closes it. */
   nextSpare: SpareEngine | null = null;
   private readonly lifetime = new AbortController();
   private readonly questions: Questions;
   private readonly story: StoryTracker;
-  /** The target of a seek that has not arrived. */
+  /** The target time of a seek that has not finished; else null. */
   private destination: SimTime | null = null;
-  /** The worker keeps one prepared run, so only the newest request goes on. */
+  /** Counts the calls of `prepare`. The worker keeps only one prepared run, so only the newest call goes on. */
   private preparations = 0;
 
   constructor(
@@ -83,7 +83,7 @@ export class Run {
     this.lifetime.abort();
   }
 
-  /** Where the playhead is, or would be if the last seek had not been overtaken. */
+  /** The playhead's time, or the target of the last seek if that was interrupted. */
   get moment(): SimTime {
     return this.destination ?? Math.floor(this.store.getState().cursor);
   }
@@ -93,7 +93,7 @@ export class Run {
     return isAsking || this.playback.isAdvancing || this.store.getState().isComparing;
   }
 
-  /** What is not computed yet is computed in portions, so that the page shows its progress and can be interrupted. */
+  /** Seeks to `at`. Time that is not computed yet is computed in chunks, so that the page shows progress and the seek can be interrupted. */
   async travel(turn: Turn, at: SimTime): Promise<void> {
     const { engine } = this.parts;
     const to = Math.round(Math.min(Math.max(0, at), this.store.getState().untilUs));
@@ -107,7 +107,7 @@ export class Run {
     while (!isThere(moved)) {
       if (isOvertaken()) return;
       if (turn.isStopped) break;
-      // The next portion is requested first, so that the worker computes while the page draws.
+      // Request the next chunk first, so that the worker computes while the page draws.
       const next = engine.advance(to, BUDGET_TRAVEL_MS);
       this.store.setState({ pendingSeek: { from, to, at: moved.frame.at } });
       moved = await next;
@@ -116,7 +116,7 @@ export class Run {
     this.arrive();
   }
 
-  /** Null if the engine has crashed. */
+  /** Looks ahead for the times of the captions, up to `until`. Resolves to null if the engine has crashed. */
   findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes | null> {
     return this.parts.engine.findCaptions(until, budgetMs).catch((error: unknown) => {
       this.parts.crashed(error);
@@ -153,7 +153,7 @@ export class Run {
     this.questions.refreshSometimes();
   }
 
-  /** Shows all of the frame that was taken last. */
+  /** Finishes a seek or step: shows the latest frame in all panes, and fetches their data. */
   arrive(): void {
     this.destination = null;
     this.playback.restartClock();

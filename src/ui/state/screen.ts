@@ -5,29 +5,29 @@ import type { PathPlace } from '../../scenario/library/paths.ts';
 /** Where a hunt searches: with one rule off, in one scenario, or in drawn scenarios and races. */
 export type HuntRequest =
   | { readonly rule: string }
-  /** With `brokenRule` it is the failing run of Now break it, and need not be the open one. */
+  /** A hunt in one scenario. With `brokenRule`, the scenario is the failing run of the screen Now break it, and need not be the open run. */
   | { readonly scenario: ScenarioDoc; readonly brokenRule?: string | undefined }
   | { readonly drawn: true };
 
 /** A hunt's progress is kept per request object, so sharing this one lets a visitor leave the hunt and resume it. */
 export const DRAWN_HUNT: HuntRequest = { drawn: true };
 
-/** `address`: the scenario of an address, which is still being opened. */
+/** What the scenario builder starts from. `address` means the scenario of a link, which is still being opened. */
 export type BuilderStart = 'new' | 'open-run' | 'address';
 
-/** What fills the page. */
+/** The screen that fills the page: a run, the course, a broken rule, the builder, the layouts or a hunt. */
 export type Screen =
   | { readonly kind: 'run' }
-  /** The list of lessons and stories, with nothing behind it. */
+  /** The list of lessons and stories, with no run shown behind it. */
   | { readonly kind: 'course' }
-  /** What breaks without a rule, and why. */
+  /** The screen that shows what breaks without a rule, and why. */
   | { readonly kind: 'break'; readonly rule: string }
   /** A step of the course. */
   | (PathPlace & { readonly kind: 'path'; readonly brokenRule: string | null })
   | { readonly kind: 'builder'; readonly from: BuilderStart }
-  /** Without a request it shows the usual presets; `address`: the request is still being read. */
+  /** The comparison of layouts. With a null request it shows the default presets; `address` means that a link's request is still being read. */
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest | 'address' | null }
-  /** Leaving a hunt returns to the screen `behind` it. */
+  /** A hunt for violations. Leaving the hunt returns to the screen `behind`. */
   | { readonly kind: 'hunt'; readonly request: HuntRequest; readonly behind: Screen };
 
 export const RUN: Screen = { kind: 'run' };
@@ -37,14 +37,14 @@ export function brokenRuleOf(screen: Screen): string | null {
   return screen.kind === 'break' ? screen.rule : null;
 }
 
-/** Breaks `rule`, or with null mends the broken one. A step stays open either way. */
+/** Returns the screen with `rule` shown as broken, or with no broken rule for null. A step of the course stays open either way. */
 export function withBrokenRule(screen: Screen, rule: string | null): Screen {
   if ('brokenRule' in screen) return { ...screen, brokenRule: rule };
   if (rule !== null) return { kind: 'break', rule };
   return screen.kind === 'break' ? RUN : screen;
 }
 
-/** A hunt replaces another one, so that leaving takes one step. */
+/** Returns a hunt's screen on top of `screen`. An open hunt is replaced, not stacked, so that leaving takes one step. */
 export function withHunt(screen: Screen, request: HuntRequest): Screen {
   return { kind: 'hunt', request, behind: withoutHunt(screen) };
 }

@@ -8,8 +8,8 @@ import { isExamining } from './tools.ts';
 const BUDGET_MS = 100;
 
 /**
- * Goes to what one click cost by itself, also where the sentence told it together with others. For any other command, and with the
- * dock open, it goes to the moment of the command.
+ * Seeks to the measured effect of one click alone, even if the sentence described it together with others. For any other command, and with
+ * the dock open, seeks to the command's time.
  */
 export async function showAnswer(controller: Controller, place: number): Promise<void> {
   const state = controller.store.getState();

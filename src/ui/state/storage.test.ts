@@ -45,7 +45,7 @@ test.each([
   ['full', () => ({ getItem: () => null, setItem: refuse })],
 ])('where storage is %s, a choice lasts as long as the page', (_, get) => {
   const store = createUiStore();
-  // Stubbed first, so that the getter is removed after the test.
+  // Stub `localStorage` first, so that the getter is removed after the test.
   stubStorage('localStorage');
   Object.defineProperty(globalThis, 'localStorage', { get });
   switchLetterKeys(store, false);

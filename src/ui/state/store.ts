@@ -17,40 +17,40 @@ import type { Lesson } from './lesson.ts';
 
 /** What the key-range heatmap colours its cells by. */
 export type HeatBy = 'writes' | 'lag' | 'leader';
-/** `demo` is Share, scrolled to the Playwright script. */
+/** The id of a dialog. `demo` is the Share dialog, scrolled to the Playwright script. */
 export type DialogId = 'share' | 'demo' | 'author' | 'stories' | 'help' | 'glossary' | 'fidelity' | 'inspect';
 
 export interface LogFilter {
-  /** '' for every family, else the first word of trace kinds: `raft`, `region`, `cdc` … */
+  /** The family of trace kinds to show, which is their first word: `raft`, `region`, `cdc` …; '' shows all. */
   readonly family: string;
   readonly text: string;
-  /** Every line, instead of those that matter with their repeats folded. */
+  /** True to show every log line, instead of only the important lines with repeats collapsed. */
   readonly showsAll: boolean;
 }
 
-/** How the space-time diagram is looked at. */
+/** The view settings of the space-time diagram. */
 export interface DiagramState {
-  /** Null: as much as it takes to show the newest Raft exchange. */
+  /** The time span that the diagram shows; null for as much as it takes to show the newest Raft exchange. */
   readonly spanUs: SimTime | null;
   readonly showsPd: boolean;
   readonly hidden: readonly ProcessId[];
 }
 
-/** Everything the page knows: its open run, and what outlasts a run. */
+/** The page's whole state: that of the open run, and what outlasts a run. */
 export interface UiState extends RunState {
   readonly phase: 'loading' | 'ready' | 'crashed';
-  /** The run that is being built and computed up to its moment. Meanwhile the page shows only what this document says. */
+  /** The run that is being built and computed up to the time `to`. Meanwhile the page shows only what can be drawn from its scenario. */
   readonly opening: { readonly scenario: ScenarioDoc; readonly to: SimTime } | null;
-  /** The wish to play, which lasts through any seek or rebuild. */
+  /** True if playback is wanted. The flag stays set through any seek or rebuild. */
   readonly playing: boolean;
-  /** The engine has been at one thing for a while, and nothing else moves. */
+  /** True when the engine has been busy with queued requests for a while, during which playback waits. */
   readonly working: boolean;
   readonly isFocused: boolean;
-  /** The story has been told to its end, so the chart shows the whole run. */
+  /** True once the story has played to its end, so that the chart shows the whole run. */
   readonly hasStoryEnded: boolean;
   readonly familiesOff: readonly FlightFamily[];
   readonly diagram: DiagramState;
-  /** Messages shows all messages, not a flow. */
+  /** True while the Messages tool shows the diagram of all messages, not the flow of one action. */
   readonly isDiagramShown: boolean;
   readonly heatBy: HeatBy;
   readonly logFilter: LogFilter;
@@ -58,30 +58,30 @@ export interface UiState extends RunState {
   readonly tool: ToolId | null;
   /** The tool that was opened last. */
   readonly lastTool: ToolId;
-  /** The height that the dock was dragged to. */
+  /** The height to which the user dragged the dock; null for the default. */
   readonly dockPx: number | null;
-  /** Single letters, digits and signs are shortcuts. */
+  /** True if single letters, digits and symbols act as keyboard shortcuts. */
   readonly hasLetterKeys: boolean;
   readonly screen: Screen;
   readonly lesson: Lesson | null;
-  /** The rule whose two runs have been computed for the screen. */
+  /** The rule whose two runs, with and without it, have been computed for the screen. */
   readonly pairedRule: string | null;
   readonly tradeOff: TradeOff | null;
   /** The hunt that the open run came from. */
   readonly huntLeft: HuntRequest | null;
-  /** The rule from whose cards this run was opened. */
+  /** The rule from whose explanation (its cards) this run was opened; else null. */
   readonly ruleLeft: string | null;
-  /** Where playing stops, while a script plays up to a moment. */
+  /** The time at which playback stops, while a script plays up to a moment; else null. */
   readonly holdAt: SimTime | null;
 
   readonly dialog: DialogId | null;
-  /** What the run that this one is compared with does differently: `--off R-SORT`. */
+  /** The flags by which the variant run differs from the open run, such as `--off R-SORT`. */
   readonly compared: string;
-  /** The popover that asks what to run up to. */
+  /** True while the popover that asks for a run-until condition is open. */
   readonly untilOpen: boolean;
   readonly paletteOpen: boolean;
   readonly language: Language;
-  /** The page stands inside another one and shows only this view; null: the whole page. */
+  /** The only view that the page shows when it is embedded in another site; null for the full page. */
   readonly embed: EmbedView | null;
   /** A file is being dragged over the page. */
   readonly dropping: boolean;
@@ -91,7 +91,7 @@ export interface UiState extends RunState {
   readonly banner: string;
   /** The other release that made the open link, and the same link in that release if the site has it. */
   readonly sender: { readonly release: string; readonly link: string | null } | null;
-  /** The site's newest release, while this page says that it is an older one. */
+  /** The site's newest release, while the note that this page is an older release is shown; else null. */
   readonly newerRelease: string | null;
   readonly crash: {
     readonly trouble: Trouble;
@@ -147,5 +147,5 @@ export function createUiStore(initial: Partial<UiState> = {}): UiStore {
   return createStore<UiState>(() => ({ ...INITIAL, ...initial }));
 }
 
-/** Why the page cannot go on: a mistake of ours, a part that did not come, or a worker that the browser has ended. */
+/** Why the page cannot go on: a bug in Raftide, a script that could not be fetched, or a worker that the browser has ended. */
 export type Trouble = 'bug' | 'unfetched' | 'ended';

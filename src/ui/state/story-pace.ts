@@ -10,7 +10,7 @@ import { stopsOf } from './lesson.ts';
 import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 
-/** The stretches in which the playhead slows down, speeds up or waits. */
+/** Returns the time ranges in which playback slows down, speeds up or waits. */
 export function paceOf(state: UiState, episodes: readonly Episode[]): readonly Stretch[] {
   const { holdAt, lesson, commands } = state;
   if (lesson?.isOpen === true) {
@@ -26,7 +26,7 @@ function stepPace(state: UiState, episodes: readonly Episode[]): readonly Stretc
   const { scenario, rate, skipped, episode, experiment, followed, frame, cursor } = state;
   if (scenario === null || !isPaced(state, scenario)) return [];
   if (state.tracedFrom === Infinity) return writtenPace(state, scenario);
-  // The playhead stops at the next episode for one frame, so that it does not run past its first steps.
+  // The playhead stops at the next episode for one frame, so that it does not run past that episode's first steps.
   const next = episodes.find(({ from }) => from > cursor)?.from;
   const stop = next === undefined ? [] : [{ from: next, to: next, rate }];
   if (skipped) return stop;
@@ -43,13 +43,19 @@ function hasStepsOfWrite({ followed }: Narrative): boolean {
   return followed !== null && followed.isTest !== true;
 }
 
-/** A lesson shows its own sentences, so the run's caption appears only at the stop where the reader left it. */
+/**
+ * Returns the time from which the run's captions are visible. A lesson shows its own sentences, so that is the stop at which the reader
+ * left the lesson.
+ */
 function captionsFrom({ lesson, cursor }: UiState): SimTime {
   const at = (lesson && stopsOf(lesson)[lesson.index]?.at) ?? 0;
   return at <= cursor ? at : 0;
 }
 
-/** Written captions are shown, and nobody has asked for another speed. Reduced motion is no wish to read faster. */
+/**
+ * True if playback slows down for reading: written captions are shown, and the user has not asked for a higher speed. Reduced motion does
+ * not turn this off.
+ */
 export function isReading({ scenario, cursor, tracedFrom: until, rate, skipped, lesson }: UiState): boolean {
   if (lesson?.isOpen === true) return false;
   return (
@@ -63,7 +69,7 @@ function captionPace(state: UiState): readonly Stretch[] {
   return readingPaceOf(scenario, marks, captionTimes, cursor, rate, captionsFrom(state));
 }
 
-/** The pace that needs no episode: fast-forward between a story's written captions. */
+/** Returns the speed ranges of a story with only written captions: fast-forward between the captions. */
 function writtenPace(state: UiState, scenario: ScenarioDoc): readonly Stretch[] {
   const { skipped, marks, cursor } = state;
   if (skipped) return [];
@@ -74,6 +80,6 @@ function writtenPace(state: UiState, scenario: ScenarioDoc): readonly Stretch[] 
 function isPaced({ rate, reducedMotion, screen }: UiState, scenario: ScenarioDoc): boolean {
   // A visitor who speeds the run up wants no slow motion.
   if (rate > scenario.rate || reducedMotion || brokenRuleOf(screen) !== null) return false;
-  // An imported cluster has no steps, and its sentence promises one speed.
+  // An imported cluster shows no protocol steps, and its sentence states one constant speed.
   return !isImported(scenario);
 }

@@ -20,7 +20,7 @@ const EVENT_US = 1_000;
 export const UNTIL_US = 120_000_000;
 
 const none = new Float64Array();
-/** Charts of a run in which nothing was measured. */
+/** The chart series of a run in which nothing was measured. */
 export const NO_SERIES: SeriesWindow = {
   bucketUs: 1,
   t: none,
@@ -41,7 +41,7 @@ export const NO_SERIES: SeriesWindow = {
   marks: [],
 };
 
-/** An engine whose next event is always 1 ms away; it answers when the test lets it. */
+/** A fake engine whose next event is always 1 ms away. It answers when the test lets it. */
 class FakeEngine implements EngineCalls {
   at = 0;
   newest = 0;
@@ -51,9 +51,9 @@ class FakeEngine implements EngineCalls {
   refuse = '';
   end = UNTIL_US;
   commands: Commands = [];
-  /** When the condition of `runUntil` becomes true. */
+  /** The time at which the condition of `runUntil` becomes true. */
   metAt = Infinity;
-  /** As far as one portion of work goes. */
+  /** The most simulated time that one call computes. */
   portion = Infinity;
   differsFrom: number | null = null;
   isClosed = false;
@@ -331,7 +331,7 @@ class FakeEngine implements EngineCalls {
   }
 }
 
-/** Time and pictures that come when the test says so. */
+/** A fake clock and animation frames, which advance only when the test says so. */
 class FakeHost implements Host {
   time = 0;
   waiting: (() => void) | null = null;
@@ -360,12 +360,12 @@ class FakeHost implements Host {
   }
 }
 
-/** Lets everything that has been answered go on. */
+/** Lets all resolved promises run their continuations. */
 export async function settle(): Promise<void> {
   for (let i = 0; i < 30; i++) await Promise.resolve();
 }
 
-/** A page on which the default story stands, its engine and its time in the hands of the test. */
+/** Returns a test page with the default story loaded, whose engine and clock the test controls. */
 export async function loaded() {
   const engine = new FakeEngine();
   const host = new FakeHost();

@@ -7,18 +7,18 @@ import { tell } from '../strings/index.ts';
 import { firstViolations } from '../base/violations.ts';
 import { hasOwnWords } from './command-words.ts';
 
-/** Something to point at above the track: a command, done or still to come, or what happened by itself. */
+/** A flag above the timeline: a command, done or still to come, or an event that no command caused. */
 export interface Flag {
   readonly at: SimTime;
   readonly kind: MarkRow['kind'];
   readonly words: string;
-  /** Its place among the run's commands; null for what cannot be moved. */
+  /** The index of the flag's command among the run's commands; null for a flag that cannot be moved. */
   readonly command: number | null;
-  /** The cursor's run has not come to it yet. */
+  /** True if the run has not reached the flag's command yet. */
   readonly pending: boolean;
 }
 
-/** A command being moved: where it would be done. */
+/** A command that is being dragged along the timeline, and its new time. */
 export interface Draft {
   readonly command: number;
   readonly at: SimTime;
@@ -32,7 +32,7 @@ export interface FlagInput {
   readonly refusedWords: (reason: string) => string;
 }
 
-/** Every command but a continuation or a test write, in order, as what it did or as what it will do; then what happened by itself. */
+/** Returns the timeline's flags: every command except continuations and test writes, in order, then the events that no command caused. */
 export function flagsOf({ marks, commands, draft, wordsOf, refusedWords }: FlagInput): readonly Flag[] {
   const done = new Map<number, MarkRow>();
   for (const mark of marks)

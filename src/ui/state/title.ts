@@ -2,7 +2,10 @@ import type { PathId } from '../../scenario/library/paths.ts';
 import { say, tellStory } from '../strings/index.ts';
 import type { UiState } from './store.ts';
 
-/** The title of the tab or the embed. A step borrows its run from a story, whose title would say nothing of the design. */
+/**
+ * Returns the title of the tab or the embed. A step of the course has its own title: the story whose run it borrows would not name the
+ * design.
+ */
 export function titleOf({ screen, scenario, opening }: UiState): string {
   const run = opening?.scenario ?? scenario;
   if (screen.kind !== 'path') return tellStory(run?.id, run?.title ?? '');

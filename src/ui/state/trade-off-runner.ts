@@ -19,13 +19,13 @@ import { leaveTradeOff, offersTradeOff, type TradeOff, type TradeOffParts } from
 import { NO_VERSIONS } from './versions.ts';
 import type { SimTime } from '../../model/time.ts';
 
-/** Computes the points of a trade-off and puts one on the stage, from the click on Trade-off until the visitor leaves. */
+/** Computes the points of a trade-off and shows the run of one on the stage. It lives from the click on Trade-off until the user leaves. */
 export class TradeOffRunner {
-  /** The run that is varied, and the visitor's commands in it. */
+  /** The scenario that is varied. `clicks` has the indexes of the user's commands in it. */
   readonly scenario: ScenarioDoc;
   readonly clicks: readonly number[];
   private readonly recorded: VaryPlan | null;
-  /** The dial's point whose run is already on the stage when the curve opens. */
+  /** The point of the story's recorded trade-off (its dial) whose run is already on the stage when the plot opens. */
   private readonly resumed: PlannedPoint | undefined;
   private readonly staged = new WeakSet<ScenarioDoc>();
   private pool: Pool<ScenarioDoc, PointAnswer> | null = null;
@@ -42,7 +42,7 @@ export class TradeOffRunner {
     this.clicks = this.resumed === undefined ? (clicksOf(parts.store.getState()).clicks ?? []) : [];
   }
 
-  /** A link's bad flags leave its run open, with a warning. */
+  /** Opens the trade-off that `flags` describe. If a link's flags are invalid, its run stays open, with a warning. */
   async begin(flags: string, point: string | undefined, at: SimTime | null): Promise<void> {
     const { store } = this.parts;
     store.setState({
@@ -66,12 +66,12 @@ export class TradeOffRunner {
     await this.run(plan.value, named, at);
   }
 
-  /** The story's recorded dial applies only without clicks, since its runs do not contain them. */
+  /** True if the story's recorded trade-off (its dial) applies. It does only without clicks, since the recorded runs do not contain them. */
   get hasDial(): boolean {
     return this.clicks.length === 0 && dialOf(this.scenario) !== null;
   }
 
-  /** What a link needs beside `scenario`. */
+  /** The viewpoint that a link to this trade-off needs besides `scenario`. */
   get viewpoint(): Partial<Viewpoint> {
     const { plan, chosen } = this.state ?? {};
     return {
@@ -106,12 +106,12 @@ export class TradeOffRunner {
     return this.stage(chosen, at);
   }
 
-  /** The sentence and the table follow the slider at once. */
+  /** Selects a point without loading its run, so that the sentence and the table follow the slider at once. */
   choose(chosen: PlannedPoint): void {
     this.update({ chosen });
   }
 
-  /** Opens a point's run at the same moment. A link's moment may lie beyond the end of the run that is varied. */
+  /** Opens a point's run at the current moment, or at a link's `linkedAt`, which may lie beyond the end of the run that is varied. */
   async stage(point: PlannedPoint, linkedAt: SimTime | null = null): Promise<void> {
     const { controller } = this.parts;
     const { run: scenario, clicks } = point;
@@ -133,7 +133,7 @@ export class TradeOffRunner {
     if (!loaded.ok) controller.toast('problem', loaded.error);
   }
 
-  /** Null once the visitor has left. */
+  /** This runner's trade-off in the store; null once the user has left it. */
   private get state(): TradeOff | null {
     const { tradeOff } = this.parts.store.getState();
     return tradeOff?.runner === this ? tradeOff : null;
@@ -147,13 +147,13 @@ export class TradeOffRunner {
     this.parts.store.setState({ tradeOff: { ...next, sentence } });
   }
 
-  /** By Play, a verb, another screen, or a run that is none of the points. */
+  /** True if the user has left the trade-off: by Play, an action, another screen, or a run that is none of the points. */
   private isLeft({ playing, screen, scenario, commands }: UiState, before: UiState): boolean {
     if (playing || screen.kind !== 'run' || scenario === null) return true;
     return scenario === before.scenario ? !samePlain(commands, before.commands) : !this.staged.has(scenario);
   }
 
-  /** The same as before, else the one with the run's own value. */
+  /** Returns the point to select first: the one selected before, else the one with the run's own value. */
   private firstPointOf({ points, dial, over }: VaryPlan): PlannedPoint {
     const before = this.state?.chosen ?? this.resumed;
     const isSameSetting = samePlain(over, (this.state?.plan ?? this.recorded)?.over);
@@ -173,7 +173,7 @@ export class TradeOffRunner {
     return ofDial ?? state?.answers[indexIn(state.plan)] ?? null;
   }
 
-  /** A worker that the browser has ended costs one point, and is replaced. */
+  /** Starts a worker for the points' runs. If the browser ends the worker, one point is lost and a new worker is started. */
   private startWorker(): JobWorker<ScenarioDoc, PointAnswer> {
     let worker: ReturnType<TradeOffParts['startJobWorker']> | null = null;
     const close = () => {

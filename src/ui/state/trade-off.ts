@@ -7,26 +7,29 @@ import type { Page } from './page.ts';
 import type { UiState, UiStore } from './store.ts';
 import type { TradeOffRunner } from './trade-off-runner.ts';
 
-/** The chart shows a setting in place of time. The open run is then one of its points. */
+/** The state of an open trade-off, in which the chart's x axis is a setting instead of time. The open run is one of its points. */
 export interface TradeOff {
-  /** Null until its code is fetched. */
+  /** The object that computes the points; null until its module is fetched. */
   readonly runner: TradeOffRunner | null;
-  /** Null until there is something to vary. */
+  /** The runs to compute; null until there is a setting to vary. */
   readonly plan: VaryPlan | null;
   readonly answers: PointAnswers;
-  /** The point that the slider stands on. */
+  /** The point that the slider selects. */
   readonly chosen: PlannedPoint | null;
   readonly sentence: string;
 }
 
 export type TradeOffParts = Pick<Page, 'store' | 'controller' | 'engine' | 'startJobWorker'>;
 
-/** The run on the stage stays. */
+/** Closes the trade-off. The run on the stage stays open. */
 export function leaveTradeOff(store: UiStore): void {
   store.setState({ tradeOff: null });
 }
 
-/** A path leads there from its last step, and an imported cluster has no load. */
+/**
+ * True if the Trade-off switch is offered. Not on a course's path, which leads there from its last step, nor for an imported cluster, which
+ * has no workload.
+ */
 export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
   return (
     screen.kind === 'run' &&
@@ -36,7 +39,10 @@ export function offersTradeOff({ screen, scenario, embed }: UiState): boolean {
   );
 }
 
-/** A design has the switch to Trade-off in view. Elsewhere it is in the card of the chart's title, if there is one. */
+/**
+ * True if the switch to Trade-off is shown directly, as for a design. Otherwise it is in the card of the chart's title, if there is such a
+ * card.
+ */
 export function showsAxisSwitch(state: UiState, hasCard: boolean): boolean {
   if (!offersTradeOff(state) || framedLesson(state) !== null) return false;
   return !hasCard || state.tradeOff !== null || designOf(state.scenario) !== null;

@@ -1,26 +1,26 @@
 /** After this long, the page says that the engine is at work. */
 const LONG_MS = 400;
 
-/** One request's place in the queue. A long request reads it between its portions, to learn whether it should go on. */
+/** One request's entry in the queue. A long request checks it between chunks of work, to learn whether to go on. */
 export interface Turn {
-  /** It is only moving the playhead, so a pause may stop it. */
+  /** True if the request is only moving the playhead, so that a pause may stop it. */
   isTravelling: boolean;
-  /** It should end where it is. */
+  /** True if the request should stop where it is. */
   isStopped: boolean;
-  /** The next request, if that moves the playhead anyway. This one then need not reach its moment. */
+  /** The next request, if that one moves the playhead anyway. The current request then need not reach its target. */
   overtakenBy: Promise<unknown> | null;
 }
 
 /**
- * The queue of requests to the page's run. Each is carried out whole before the next begins, and reads the state only in its turn.
- * Only the last one can be interrupted, because any other has a successor that depends on where it ends.
+ * The queue of requests to the page's run. Each is carried out whole before the next begins, and reads the state only then. Only the last
+ * one can be interrupted, because any other has a successor that depends on where it ends.
  */
 export class Turns {
   private readonly queue: Turn[] = [];
   private last: Promise<unknown> = Promise.resolve();
   private timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** `working`: the engine has been busy for a while, or is not any more. */
+  /** `working` is called with true when the queue has been busy for a while, and with false when it is empty again. */
   constructor(
     private readonly crashed: (error: unknown) => void,
     private readonly working: (isWorking: boolean) => void,
@@ -42,7 +42,7 @@ export class Turns {
     if (before === undefined) this.timer = setTimeout(() => this.working(true), LONG_MS);
     const done = this.last.then(() => this.carryOut(request, turn));
     this.last = done;
-    // Whoever waits for an overtaken request wants a moment that is shown.
+    // The caller of an interrupted request also waits for the request that interrupted it, so that the page has arrived somewhere.
     const shown = done.then(() => turn.overtakenBy);
     if (overtakes && before !== undefined) before.overtakenBy = shown;
     await shown;

@@ -6,25 +6,25 @@ import { byClick } from '../narration/episode.ts';
 
 export type Commands = readonly ScenarioCommand[];
 
-/** Steps that can be taken back. */
+/** The most changes that can be undone. */
 export const UNDO_MAX = 100;
-/** Former futures kept and drawn. */
+/** The most branches (abandoned lists of commands) that are kept and drawn. */
 export const BRANCHES_MAX = 8;
 
-/** A former future: its commands say all of it. */
+/** A continuation of the run that an edit abandoned. Its commands fully determine it. */
 export interface Branch {
   readonly commands: Commands;
-  /** How far it had been computed when it was left. */
+  /** How far the branch had been computed when it was abandoned. */
   readonly newest: SimTime;
 }
 
-/** What the run's commands were before, and what they were going to be. */
+/** The edit history of the run's commands: the undo and redo stacks, and the abandoned branches. */
 export interface Versions {
-  /** Oldest first. */
+  /** The undo stack of command lists, oldest first. */
   readonly undo: readonly Commands[];
-  /** The next one last. */
+  /** The redo stack of command lists, with the next one to redo last. */
   readonly redo: readonly Commands[];
-  /** Oldest first; none has the commands of the present run. */
+  /** The abandoned branches, oldest first. None has the commands of the present run. */
   readonly branches: readonly Branch[];
 }
 
@@ -33,8 +33,8 @@ export const NO_VERSIONS: Versions = { undo: [], redo: [], branches: [] };
 export type Step = 'edit' | 'undo' | 'redo' | 'branch';
 
 /**
- * After the commands have become `now`. A future that was computed and is not any more stays as a branch; taking a step
- * back keeps none, since it can be taken forward again.
+ * Returns the edit history after the commands have changed to `now`. If the change discards computed time, the old commands are kept as a
+ * branch. An undo keeps no branch, since it can be redone.
  */
 export function stepped(versions: Versions, step: Step, former: Branch, now: Commands): Versions {
   const { undo, redo } = versions;
@@ -59,18 +59,18 @@ export function stepped(versions: Versions, step: Step, former: Branch, now: Com
   }
 }
 
-/** One undo takes back all statements of a click. */
+/** True if the change only adds a command to an existing click, so that one undo takes back the whole click. */
 function addsToClick(former: Commands, now: Commands): boolean {
   const clicks = (commands: Commands) => byClick(commands, (command) => command).length;
   return now.length === former.length + 1 && clicks(now) === clicks(former);
 }
 
-/** Where a branch leaves the present run. */
+/** Returns the time at which a branch diverges from the present run. */
 export function forkOf(branch: Branch, now: Commands): SimTime {
   return Math.min(branch.newest, firstDifference(branch.commands, now));
 }
 
-/** What it does differently: its first command behind the fork, null when it only lacks some. */
+/** Returns a branch's first command, from the divergence on, that the present run lacks; null if the branch only lacks commands itself. */
 export function firstOwn(branch: Branch, now: Commands): ScenarioCommand | null {
   const fork = firstDifference(branch.commands, now);
   const known = new Set(now.map((command) => JSON.stringify(command)));

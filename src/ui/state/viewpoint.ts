@@ -8,44 +8,50 @@ import { brokenRuleOf } from './screen.ts';
 import type { UiState } from './store.ts';
 import { hasOwnView } from './tools.ts';
 
-/** What the link of a run says of the page. `usualView` is the one that its recipient would get anyway. */
+/** Returns the page's viewpoint, for a link to the run. `usualView` is the stage's view that the recipient would get by default. */
 export function viewpointOf(state: UiState, usualView = firstViewOf(state.scenario)): Viewpoint {
   const { cursor, selection, tool, compared, crash, screen } = state;
   const brokenRule = brokenRuleOf(screen);
-  // A run that the reader has played is no longer at a stop.
+  // During Your turn the run is no longer at a stop of the lesson, so the link names none.
   const lesson = isReadersTurn(state) ? null : framedLesson(state);
   return {
     at: cursor === 0 ? null : Math.round(cursor),
-    // A selected message does not last, so only the link of a crash has it: it may be the cause.
+    // A selected message is short-lived, so only the link of a crash keeps that selection, which may be the crash's cause.
     selection: crash === null && selection?.startsWith('message:') === true ? null : selection,
     ...(tool === 'variant' && compared !== '' && { versus: compared }),
     ...(tool === null ? { look: lesson === null ? 'story' : 'lesson' } : { look: 'instruments', tool }),
     ...(lesson !== null && stopOf(lesson)),
     ...wayBackOf(state),
-    // A stop may have switched to the changefeed that it points at.
+    // In a lesson, use its author's choices: a stop may have switched to the changefeed that it points at.
     ...choicesOf(lesson === null ? state : { ...state, changefeed: null, ...lesson.chosen }, usualView),
     ...(brokenRule !== null && { brokenRule }),
   };
 }
 
-/** Under Show everything, an author's lesson keeps its stop, so that a reload keeps the way back. */
+/** Returns the stop of an author's lesson that was left by Show everything, so that Back to the lesson survives a reload. */
 function wayBackOf(state: UiState): Pick<Viewpoint, 'stop'> {
   const { lesson } = state;
   const isLeft = lesson?.isFromCaptions === true && !lesson.isOpen && isUntouched(lesson.run, state);
   return isLeft ? { stop: lesson.index + 1 } : {};
 }
 
-/** The choices that a recipient would not get anyway. The view of an embedded part is its host's choice. */
+/**
+ * Returns the view choices that differ from what a link's recipient gets by default. An embedded part's view is its host's choice, and is
+ * left out.
+ */
 export function choicesOf(state: UiState, usualView = firstViewOf(state.scenario)): Chosen {
   return chosenIn(state, hasOwnView(state.embed) ? state.stageView : usualView);
 }
 
-/** The choices that go on in `next`: all of them if it is a variant of the open run. */
+/** Returns the view choices to carry over to `next`: all of them if it is a variant of the open run, else none. */
 export function keptFor(next: ScenarioDoc, state: UiState): Chosen {
   return next.id === state.scenario?.id ? chosenIn(state) : {};
 }
 
-/** The stop whose sentence is shown. Two stops can have one moment, and the first needs neither. */
+/**
+ * Returns the time and number of the lesson's current stop, for a link. Two stops can have the same time, so both are needed, except for
+ * the first stop.
+ */
 function stopOf(lesson: Lesson): Pick<Viewpoint, 'at' | 'stop'> {
   return lesson.index === 0
     ? { at: null }

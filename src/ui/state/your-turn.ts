@@ -7,10 +7,10 @@ import { changeLesson, framedLesson, isUntouched, stopsOf, toldStop } from './le
 import type { Page } from './page.ts';
 import type { UiState } from './store.ts';
 
-/** The run pauses this long after the last press, so that a forgotten tab does not compute for an hour. */
+/** Your turn pauses this long after the last press of a switch, so that a forgotten tab does not compute for an hour. */
 const PLAYS_US = 20 * US_PER_S;
 
-/** The answer that is true of the frame shown; null before the first press. */
+/** Returns the Your turn answer that is true of the frame shown; null before the first press of a switch. */
 export function answerIn({ lesson, shown, commands, subjectRecords, openLog }: UiState): Answer | null {
   if (lesson === null || lesson.press === null || shown === null) return null;
   const records = (lesson.panes.showsWrites && openLog?.records) ?? subjectRecords;
@@ -25,7 +25,7 @@ export async function canAct({ engine, store }: Page, each: Switch): Promise<boo
   return actions.length > 0 && (await engine.impossible(actions)).every((why) => why === null);
 }
 
-/** Gives a switch's commands in place of the script's later ones, and plays on. The controller reports a refusal. */
+/** Issues a Your turn switch's commands in place of the script's later ones, and plays on. The controller reports a refusal. */
 export async function pressSwitch(controller: Controller, pressed: Switch): Promise<void> {
   const { store } = controller;
   const { frame, commands } = store.getState();
@@ -35,7 +35,7 @@ export async function pressSwitch(controller: Controller, pressed: Switch): Prom
   const press = {};
   const isWanted = () => framedLesson(store.getState())?.press === press;
   changeLesson(store, { press });
-  // All requests are queued at once, so that they come at one moment.
+  // Queue all requests at once, so that they take effect at the same moment.
   const given = Promise.all(
     'replays' in pressed
       ? [
@@ -55,7 +55,10 @@ export async function pressSwitch(controller: Controller, pressed: Switch): Prom
   changeLesson(store, { press: null });
 }
 
-/** Keeps the speed that the answer asks for, until the next press. A script that has paused the run may play it for any time. */
+/**
+ * Keeps playback at the speed that the Your turn answer asks for, until the next press. The time limit is lifted once a script has paused
+ * the run.
+ */
 function paceTurn(controller: Controller, isWanted: () => boolean): void {
   const { store } = controller;
   let pausesAt = store.getState().cursor + PLAYS_US;

@@ -1,4 +1,7 @@
-/** Storage may be full, or forbidden as in an embed, where even naming it throws. The page then works without remembering. */
+/**
+ * Wraps a web storage so that its errors are ignored. Storage may be full, or forbidden as in an embed, where even accessing it throws. The
+ * page then works without remembering.
+ */
 function guarded(storage: () => Storage) {
   return {
     get(key: string): string | null {
@@ -8,13 +11,13 @@ function guarded(storage: () => Storage) {
         return null;
       }
     },
-    /** Null removes the key. */
+    /** Stores a value; null removes the key. */
     set(key: string, value: string | null): void {
       try {
         if (value === null) storage().removeItem(key);
         else storage().setItem(key, value);
       } catch {
-        // Nothing that is stored is worth interrupting the user for.
+        // A failure to store is ignored: nothing that is stored is worth interrupting the user for.
       }
     },
   };

@@ -17,7 +17,7 @@ function tokensOf(theme: Theme): ReadonlyMap<string, string> {
 
 type Triple = readonly [number, number, number];
 
-/** Red, green and blue of sRGB as amounts of light. */
+/** Converts an sRGB hex colour to linear red, green and blue. */
 function linear(hex: string): Triple {
   const part = (at: number) => {
     const share = Number.parseInt(hex.slice(at, at + 2), 16) / 255;
@@ -40,11 +40,11 @@ function contrast(one: string, other: string): number {
 
 const GROUNDS = ['paper', 'sea', 'panel', 'raised'];
 const TEXTS = ['ink', 'ink-2', 'ink-3', 'accent', 'warn', 'bad', 'ok'];
-/** Marks and lines that carry meaning. */
+/** The colour tokens of marks and lines that carry meaning. */
 const MARKS = ['water', 'deep', 's-1', 's-2', 's-3', 's-4'];
 const LINES = ['line', 'hairline', 'shallow'];
 
-/** Pairs that are too close, one line each. */
+/** Lists the pairs of colour and background with too little contrast, one line each. */
 function tooClose(
   theme: Theme,
   names: readonly string[],
@@ -79,7 +79,7 @@ describe.each(THEMES)('the colours of the %s theme', (theme) => {
   });
 });
 
-/** What cone cells that are missing make of light: Machado, Oliveira and Fernandes 2009, severity 1, linear RGB in rows. */
+/** Matrices that simulate colour blindness: Machado, Oliveira and Fernandes 2009, severity 1, linear RGB in rows. */
 const EYES: Readonly<Record<string, readonly Triple[]>> = {
   all: [
     [1, 0, 0],
@@ -103,7 +103,7 @@ const EYES: Readonly<Record<string, readonly Triple[]>> = {
   ],
 };
 
-/** The colour as such eyes see it, in OKLab. */
+/** Returns a colour in OKLab, as seen with the colour blindness that the matrix `eyes` simulates. */
 function seen(hex: string, eyes: readonly Triple[]): Triple {
   const light = linear(hex);
   const [r = 0, g = 0, b = 0] = eyes.map((row) => Math.min(1, Math.max(0, dot(row, light))));

@@ -1,12 +1,12 @@
 import { browserStorage } from '../storage/storage.ts';
 
-/** `contrast`: black on white, every line strong. */
+/** The page's colour themes. `contrast` is black on white, with every line strong. */
 export const THEMES = ['light', 'dark', 'contrast'] as const;
 export type Theme = (typeof THEMES)[number];
-/** What the person chose; `system` follows the operating system. */
+/** The theme that the user chose; `system` follows the operating system. */
 export type ThemeChoice = 'system' | Theme;
 
-/** In the order in which the page's button goes round. */
+/** The theme choices, in the order in which the page offers them. */
 export const THEME_CHOICES: readonly ThemeChoice[] = ['system', ...THEMES];
 
 const KEY = 'raftide.theme';
@@ -32,7 +32,7 @@ export function themeNamed(name: string | null): Theme | null {
   return THEMES.find((theme) => theme === name) ?? null;
 }
 
-/** Calls back whenever the operating system's preference changes; returns how to stop. */
+/** Calls `changed` whenever the operating system's theme preference changes. Returns a function that unsubscribes. */
 export function watchSystemTheme(changed: () => void): () => void {
   const queries = [matchMedia(DARK), matchMedia(CONTRAST)];
   for (const query of queries) query.addEventListener('change', changed);

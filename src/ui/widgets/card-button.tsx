@@ -7,7 +7,7 @@ export interface CardPlace {
   readonly onClose: () => void;
 }
 
-/** A button that opens a card beside itself and closes it again. The card is a `FloatingCard`, fetched with what is in it. */
+/** A button that toggles a popover card beside itself. The card is a `FloatingCard`, loaded lazily with its content. */
 export function CardButton({
   open,
   setOpen,

@@ -6,7 +6,10 @@ import { Switch } from './switch.tsx';
 
 const GENERATIONS = ['batch-tso', 'hlc'] as const;
 
-/** Timestamps from PD, or hybrid logical clocks. The run is built anew with the other design, and goes on from the same moment. */
+/**
+ * The switch between timestamps from PD and hybrid logical clocks. The run is rebuilt with the other design, and goes on from the same
+ * moment.
+ */
 export const ClockSwitch = memo(function ClockSwitch() {
   const { controller } = usePage();
   const config = useUi(({ opening, scenario }) => (opening?.scenario ?? scenario)?.config);
@@ -16,7 +19,7 @@ export const ClockSwitch = memo(function ClockSwitch() {
     const isSwitched = await rerun(controller, (open) => ({
       config: { ...open.config, causalTs: { ...open.config.causalTs, generation } },
     }));
-    // A later click may have switched back.
+    // Show the toast only if no later click has switched back.
     if (isSwitched && controller.store.getState().scenario?.config.causalTs.generation === generation)
       controller.toast('info', words.differs[generation], 'rawkv-cdc');
   };

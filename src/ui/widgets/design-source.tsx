@@ -2,7 +2,7 @@ import { DESIGNS } from '../../scenario/library/designs.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import { say } from '../strings/index.ts';
 
-/** Where a design was published: a link, if it has an address. */
+/** Names where a design was published, as a link if there is a URL. */
 export function DesignSource({ design }: { design: DesignId }) {
   const { name, url } = DESIGNS[design].source;
   const words = say.stories.source(name);

@@ -10,7 +10,7 @@ const WIDTHS = {
   gallery: 'sheet-gallery max-w-[1180px]',
 } as const;
 
-/** A sheet over the page, with its title, its own scrolling and a way out. */
+/** A modal dialog, with a title, a scrolling body and a close button. */
 export function Sheet({
   title,
   intro,
@@ -24,11 +24,11 @@ export function Sheet({
   title: string;
   intro?: string | undefined;
   wide?: boolean;
-  /** `gallery` uses what a large page has and is nearly the whole of it. */
+  /** The dialog's width. `gallery` takes nearly the whole page, also on a large screen. */
   width?: keyof typeof WIDTHS;
-  /** Stands beside the title, and does not scroll away. */
+  /** Controls shown beside the dialog's title, which do not scroll away. */
   tools?: ReactNode;
-  /** What has the focus at first, in place of the sheet itself. */
+  /** The element that gets the focus when the dialog opens, instead of the dialog itself. */
   focus?: RefObject<HTMLElement | null>;
   onClose: () => void;
   children: ReactNode;
@@ -45,7 +45,7 @@ export function Sheet({
         <Dialog.Content
           aria-describedby={undefined}
           onOpenAutoFocus={(event) => {
-            // The sheet itself, so that no button looks chosen before anybody chose.
+            // By default focus the dialog itself, so that no button looks preselected.
             event.preventDefault();
             const first = focus?.current ?? event.currentTarget;
             if (first instanceof HTMLElement) first.focus();

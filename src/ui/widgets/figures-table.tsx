@@ -4,12 +4,12 @@ import type { RangeTopic } from '../narration/range-table.ts';
 import { say } from '../strings/index.ts';
 
 interface Props extends RangeTopic {
-  /** Above the names of the rows. */
+  /** The text of the table's top left cell, above the names of the rows. */
   readonly corner: string;
   readonly columns: readonly { readonly head: string; readonly figures: RangeFigures }[];
 }
 
-/** The one table of a range's figures: below the chart, in its card, and in Compare. */
+/** The table of a time range's metrics, used below the chart, in the chart's card, and in Compare. */
 export function FiguresTable({ corner, columns, ...topic }: Props) {
   const figures = columns.map((column) => column.figures);
   const note = rangeNote(figures);

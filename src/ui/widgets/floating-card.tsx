@@ -3,7 +3,7 @@ import { useRef } from 'react';
 import type { ReactNode } from 'react';
 import type { CardPlace } from './card-button.tsx';
 
-/** An open card beside the button that opened it. The focus goes back there, unless somebody went elsewhere with it. */
+/** A popover card beside the button that opened it. On closing, the focus returns to that button, unless the user has moved it elsewhere. */
 export function FloatingCard({
   anchor,
   label,
@@ -35,7 +35,7 @@ export function FloatingCard({
           aria-label={label}
           onInteractOutside={(event) => {
             const onAnchor = event.target instanceof Node && anchor.current?.contains(event.target) === true;
-            // The button closes it by itself.
+            // A click on the card's own button is not an outside click: the button closes the card itself.
             if (onAnchor) event.preventDefault();
             else left.current = true;
           }}

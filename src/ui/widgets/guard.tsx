@@ -2,7 +2,7 @@ import { Component } from 'react';
 import type { ReactNode } from 'react';
 import type { Page } from '../state/page.ts';
 
-/** A pane that throws is a bug of ours: it is said like any other, and the rest of the page stays. */
+/** An error boundary. A pane that throws is reported like any other bug in Raftide, and the rest of the page stays. */
 export class Guard extends Component<{ page: Page; children: ReactNode }, { failed: boolean }> {
   override state = { failed: false };
 

@@ -12,7 +12,7 @@ import type { HeaderControl } from './header-bar.tsx';
 import { Switch } from './switch.tsx';
 import { openLayouts } from '../state/navigate.ts';
 
-/** What has no room in the header, and the page's own settings. */
+/** The header's Menu: the controls that have no room in the header, and the page's settings. */
 export function HeaderMenu({
   controls,
   hasRun,

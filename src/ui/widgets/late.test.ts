@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fetchWhenIdle, late } from './late.ts';
 
-/** Idle time that comes when the test says so. */
+/** A fake idle scheduler, whose callbacks run when the test says so. */
 class Idle {
   readonly asked = new Map<number, () => void>();
   private next = 1;
@@ -25,7 +25,7 @@ class Idle {
 
 const settled = () => new Promise((resolve) => setTimeout(resolve));
 
-/** Parts of a page, and which of them have been fetched. */
+/** Registers lazy components with these names, and returns a list that records which have been fetched. */
 function putOff(...names: readonly string[]): readonly string[] {
   const fetched: string[] = [];
   for (const name of names)

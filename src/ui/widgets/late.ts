@@ -1,19 +1,19 @@
 import { lazy } from 'react';
 import type { ComponentType } from 'react';
 
-/** What has been put off and not been fetched yet. */
+/** The loaders of lazy components that have not been prefetched yet. */
 const awaited: (() => Promise<unknown>)[] = [];
 
 /**
- * A part of the page that the first picture does without. It is fetched when it is first shown, or before, once the page has
- * nothing better to do ({@link fetchWhenIdle}), so that nobody waits for it after a click.
+ * Makes a lazy component that the first paint does not need. It is fetched when it is first shown, or earlier when the page is idle ({@link
+ * fetchWhenIdle}), so that nobody waits for it after a click.
  */
 export function late<P extends object>(load: () => Promise<ComponentType<P>>) {
   awaited.push(load);
   return lazy(async () => ({ default: await load() }));
 }
 
-/** The browser's idle time; a test gives its own. */
+/** A scheduler for the browser's idle time. Tests supply their own. */
 interface Idle {
   request(work: () => void): number;
   cancel(id: number): void;
@@ -27,14 +27,14 @@ const PAGE_IDLE: Idle =
     ? { request: (work) => requestIdleCallback(work), cancel: (id) => cancelIdleCallback(id) }
     : { request: (work) => window.setTimeout(work, PAUSE_MS), cancel: (id) => clearTimeout(id) };
 
-/** Fetches everything that was put off, one part each time the page is idle; gives how to leave off. */
+/** Prefetches the lazy components, one each time the page is idle. Returns a function that stops prefetching. */
 export function fetchWhenIdle(idle: Idle = PAGE_IDLE): () => void {
   let over = false;
   let next = 0;
   const goOn = () => {
     next = idle.request(() => {
       void fetchAhead().then((more) => {
-        // Left off while a part was on its way: nothing is asked for that nobody could cancel.
+        // If prefetching was stopped during this fetch, request no further idle callback, which nobody could cancel.
         if (more && !over) goOn();
       });
     });
@@ -46,10 +46,10 @@ export function fetchWhenIdle(idle: Idle = PAGE_IDLE): () => void {
   };
 }
 
-/** Fetches the next of what was put off; false when nothing is left. */
+/** Prefetches the next lazy component. Resolves to false when none is left. */
 async function fetchAhead(): Promise<boolean> {
   const load = awaited.shift();
-  // Whoever shows it tells of a fetch that fails.
+  // A failed prefetch is ignored: the failure is reported when the component is shown.
   await load?.().catch(() => undefined);
   return awaited.length > 0;
 }

@@ -8,7 +8,7 @@ import { forgetWidths } from '../base/text-width.ts';
 import type { Size } from '../base/geometry.ts';
 import { cancelPaint, queuePaint, type Painter } from '../base/paint-queue.ts';
 
-/** Asks of each canvas to be painted anew. */
+/** The callbacks that repaint each canvas, and re-render each text-measuring component, after a font has loaded. */
 const everyone = new Set<Painter>();
 
 let palette: { theme: string; colours: Palette } | null = null;
@@ -18,7 +18,7 @@ export function coloursFor(theme: string): Palette {
   return palette.colours;
 }
 
-// A canvas does not fetch the fonts it names: ask for them, then paint again with the right widths.
+// A canvas does not fetch the fonts that it names, so these are loaded explicitly, and canvases are then repainted with the right widths.
 const FONTS = ["600 12px 'Inter'", "400 11px 'JetBrains Mono'", "italic 500 16px 'Newsreader'"];
 let fontLoads = 0;
 function repaintAll(): void {
@@ -29,7 +29,7 @@ function repaintAll(): void {
 document.fonts.addEventListener('loadingdone', repaintAll);
 let fontsAsked = false;
 
-/** Once the style sheet is there; asking earlier finds no such font. */
+/** Loads the canvases' fonts, once. Call this only after the style sheet has loaded; before that the fonts are not found. */
 function askForFonts(): void {
   if (fontsAsked) return;
   fontsAsked = true;
@@ -46,12 +46,12 @@ export function useFontLoads(): number {
   return useSyncExternalStore(onFonts, () => fontLoads);
 }
 
-/** Size of an element in CSS pixels, zero before it is laid out. What is fitted into it is fitted again when a font loads. */
+/** Returns an element's size in CSS pixels, zero before it is laid out. Also re-renders when a font loads, so that text is fitted again. */
 export function useSize(ref: RefObject<HTMLElement | null>): Size {
   useFontLoads();
   const [size, setSize] = useState<Size>({ w: 0, h: 0 });
   const watched = useRef<{ element: HTMLElement; observer: ResizeObserver } | null>(null);
-  // After every render: the ref may point at another element than it did when the component mounted.
+  // This effect runs after every render: the ref may point at another element than when the component mounted.
   useEffect(() => {
     const element = ref.current;
     if (element === (watched.current?.element ?? null)) return;
@@ -80,8 +80,8 @@ export function useSize(ref: RefObject<HTMLElement | null>): Size {
 export type Paint = (ctx: CanvasRenderingContext2D, state: UiState, colours: Palette, size: Size) => void;
 
 /**
- * A canvas that paints when what `depends` names has changed: it listens to the store itself, so nothing of React
- * runs per frame.
+ * A canvas that repaints when a value returned by `depends` has changed. It subscribes to the store itself, so React does no work per
+ * frame.
  */
 export function Layer({
   size,

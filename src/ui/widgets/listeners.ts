@@ -4,8 +4,8 @@ import type { RefObject } from 'react';
 type Handlers = { readonly [K in keyof HTMLElementEventMap]?: (event: HTMLElementEventMap[K]) => void };
 
 /**
- * Listens on a whole scene for what happens to the buttons in it (delegation). The newest handlers are always the
- * ones called; `capture` hears an event before the button does.
+ * Adds delegated event listeners to a container, for the buttons in it. The newest handlers are always the ones called. With `capture`,
+ * they run before the button's own.
  */
 export function useListeners(
   target: RefObject<HTMLElement | null>,
@@ -32,7 +32,7 @@ export function useListeners(
   }, [target, kinds, capture]);
 }
 
-/** The thing of the scene that an event happened on, null for the water between them. */
+/** Returns the `data-ref` of the entity on which an event happened; null for the background. */
 export function refUnder(event: Event): string | null {
   const under = event.target instanceof Element ? event.target.closest('[data-ref]') : null;
   return under?.getAttribute('data-ref') ?? null;

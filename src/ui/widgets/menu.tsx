@@ -6,8 +6,8 @@ import { sidewaysStep } from '../base/arrow-keys.ts';
 const ITEMS = '[role="menuitem"]:not([data-disabled])';
 
 /**
- * An open menu. Where `place` is, nothing is seen: a point where something was clicked, or the whole of the button that opened
- * it. The focus goes back to what had it. Opened by keyboard, its first item has the focus.
+ * An open dropdown menu. `place` positions its invisible anchor: the point that was clicked, or the box of the button that opened it. On
+ * closing, the focus returns to where it was. If opened by keyboard, its first item has the focus.
  */
 export function Menu({
   label,
@@ -43,13 +43,13 @@ export function Menu({
           aria-label={label}
           aria-labelledby={undefined}
           onFocus={({ target, currentTarget }) => {
-            // The menu itself gets the focus when it opens.
+            // The menu itself gets the focus when it opens. If it was opened by keyboard, pass the focus to the first item.
             if (entered.current || target !== currentTarget) return;
             entered.current = true;
             currentTarget.querySelector<HTMLElement>(ITEMS)?.focus();
           }}
           onKeyDown={({ key, target, currentTarget }) => {
-            // Items may stand side by side.
+            // Menu items may be side by side, so the left and right arrow keys move between them too.
             if (sidewaysStep(key) === 0) return;
             const items = [...currentTarget.querySelectorAll<HTMLElement>(ITEMS)];
             items[items.findIndex((item) => item === target) + sidewaysStep(key)]?.focus();

@@ -8,13 +8,13 @@ import { say } from '../strings/index.ts';
 import { Switch } from './switch.tsx';
 import { useRealIds } from './use-ids.ts';
 
-/** A Region or a process by its name on the stage. */
+/** Returns the stage's name for a Region or a process. */
 function focusName(ref: EntityRef, frame: Frame | null): string {
   const region = regionOf(ref);
   return region === null ? serverName(processOf(ref, frame) ?? ref) : `Region ${region}`;
 }
 
-/** Log and Messages list what concerns the selection. These chips say so, and undo it. */
+/** The chips that show that the Log and Messages tools are filtered by the selection, and switch that filter off. */
 export function Narrowing({ all }: { all: string }) {
   const { store } = usePage();
   const { name, isFocused } = useUi((state) => ({

@@ -21,7 +21,7 @@ export function Notes({ hasRun }: { hasRun: boolean }) {
   );
 }
 
-/** What went wrong on the way in: one line, dismissible, and the page goes on below it. */
+/** A dismissible one-line warning, such as about a bad link. The page works as usual below it. */
 function Banner() {
   const { store } = usePage();
   const banner = useUi((state) => state.banner);
@@ -49,7 +49,7 @@ function OldReleaseNote() {
   );
 }
 
-/** The run may not be the one that the sender of its link saw. */
+/** The note that the run may differ from the one that the sender of its link saw. */
 function LinkNote() {
   const { store } = usePage();
   const { note, sender, isEmbedded } = useUi((state) => ({

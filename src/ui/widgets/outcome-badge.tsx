@@ -12,7 +12,7 @@ import { late } from './late.ts';
 
 const OutcomeCard = late(async () => (await import('./outcome-card.tsx')).OutcomeCard);
 
-/** Each result has an icon of its own: a narrow header shows nothing else. */
+/** The icon and colours of each result. The icons must differ, since a narrow header shows only the icon. */
 const LOOKS: Readonly<Record<RunResult, { readonly Icon: LucideIcon; readonly tone: string }>> = {
   ok: { Icon: Check, tone: 'text-ink-2 [&>svg]:text-ok' },
   unjudged: { Icon: CircleDashed, tone: 'border-warn text-warn' },
@@ -28,11 +28,11 @@ export function lookOf(outcome: Outcome) {
 }
 
 interface BadgeProps {
-  /** It stands in a header, which has no room for words on a narrow page. */
+  /** True if the badge is in a header, where a narrow page has room only for its icon. */
   readonly inHeader?: boolean;
 }
 
-/** How a run has gone, in a few words. It opens the parts of the outcome. */
+/** A badge with a run's result in a few words. A click opens a card with the parts of the outcome. */
 export function OutcomeBadge({
   run,
   inHeader = false,
@@ -65,10 +65,10 @@ export function RunBadge({ inHeader = false }: BadgeProps) {
     scenario: state.scenario,
     isEmbedded: state.embed !== null,
   }));
-  // The checks begin to judge a moment after the run is seen.
+  // Show no badge until the checks have started, a moment after the run appears.
   if (shown === null || scenario === null || shown.checks.length === 0) return null;
   const showChecks = () => {
-    // The builder has no dock.
+    // Switch to the run's screen first, since the builder has no dock.
     store.setState({ screen: RUN });
     showTool(controller, 'checks');
   };

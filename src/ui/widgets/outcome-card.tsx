@@ -5,7 +5,7 @@ import type { CardPlace } from './card-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import { Unbroken } from './unbroken.tsx';
 
-/** Safety, service, delivery and what was not judged, each in a sentence or a few. */
+/** Lists the parts of a run's outcome, each in a few sentences: safety, service, delivery, and what was not judged. */
 export function OutcomeParts({ run }: { run: JudgedRun }) {
   return (
     <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-2">

@@ -4,7 +4,7 @@ import { usePage } from '../state/context.ts';
 import { nextStep } from '../state/progress.ts';
 import { say } from '../strings/index.ts';
 
-/** Leads to a path's first unfinished step, or else to its beginning. */
+/** A link to the first unfinished step of a course's path, or else to its first step. */
 export function PathLink({
   design,
   className,
@@ -23,7 +23,7 @@ export function PathLink({
       data-path-open={design}
       onClick={(event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey) return;
-        // The address may name this step already, behind a dialog.
+        // Open the step directly: the address may already name this step, behind a dialog, and then following the link would do nothing.
         event.preventDefault();
         page.openStep(place);
       }}

@@ -4,7 +4,7 @@ import { usePage } from '../state/context.ts';
 import { selectRange } from '../state/range.ts';
 import { say } from '../strings/index.ts';
 
-/** Log and Messages follow the chart's selected range. This chip says so, and clears it. */
+/** The chip that shows that the Log and Messages tools are limited to the chart's selected time range. A click clears the range. */
 export function RangeChip({ range }: { range: TimeRange }) {
   const { controller } = usePage();
   return (

@@ -9,7 +9,7 @@ import './real-bug.css';
 
 const words = () => lateWords('bugs', bugsEn);
 
-/** Links to the reports on which a story is based, if there are any. */
+/** Links to the bug reports on which a story is based, if there are any. */
 export function BugReports({ story }: { story: string }) {
   const bug = realBugOf(story);
   if (bug === null) return null;
@@ -25,7 +25,7 @@ export function BugReports({ story }: { story: string }) {
   );
 }
 
-/** Under the header of a real bug that has no rule: why it has no broken run, and the way on. */
+/** The note under the header for a real bug without a rule: why it has no broken run, and a button to the next bug. */
 export function NoRuleNote({ story }: { story: string }) {
   const bug = realBugOf(story);
   const reasons: Partial<Record<string, string>> = words().noRule;
@@ -49,7 +49,7 @@ export function NextBug({ bug }: { bug: RealBug }) {
   );
 }
 
-/** Plays the story as it is written, which is with the bug's rule. */
+/** A button that plays a real bug's story as written, that is with the rule that fixes the bug. */
 export function PlayFixed({ bug: { story, rule } }: { bug: RealBug }) {
   const page = usePage();
   return (

@@ -9,7 +9,7 @@ import { TimersLabel } from './timers-switch.tsx';
 
 const TimersCard = late(async () => (await import('./timers-card.tsx')).TimersCard);
 
-/** Names the timers of the open run, and opens their switch. */
+/** A button that names the open run's timers (production or fast), and opens the switch between them. */
 export const RunTimers = memo(function RunTimers() {
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
   const [isOpen, setOpen] = useState(false);

@@ -4,11 +4,14 @@ import { firstTrue } from '../base/first-true.ts';
 import { piecesOf, plainOf } from '../narration/markup.ts';
 import { lettersOf } from '../strings/format.ts';
 
-/** A line's leading may reach out of the box. */
+/** The factor by which the sentence may be higher than its box, since line spacing may stick out. */
 const OVERHANG = 1.06;
 const LEAST_PX = 11;
 
-/** The sentence at the top of a screen. A long one is set smaller, so that it keeps its place. `children` replace its plain rendering. */
+/**
+ * The sentence at the top of a screen. A long one gets a smaller font, so that it stays within its box. `children` replace its plain
+ * rendering.
+ */
 export function Sentence({ words, children }: { words: string; children?: ReactNode }) {
   const letters = lettersOf(plainOf(words));
   const length = firstTrue({ longest: letters > 210, long: letters > 108, middling: letters > 84 }, 'short');
@@ -33,10 +36,13 @@ export function Sentence({ words, children }: { words: string; children?: ReactN
   );
 }
 
-/** The number of letters only suggests a size, because buttons beside the sentence take from its width. Returns how to stop. */
+/**
+ * Keeps the sentence's font size fitted to its box, and returns a function that stops. The number of letters only suggests a size,
+ * because buttons beside the sentence take from its width.
+ */
 function keepFitted(box: HTMLElement): () => void {
   const fit = () => shrinkToFit(box);
-  // Its first call comes before the next paint.
+  // The observer's first callback comes before the next paint.
   const observer = new ResizeObserver(fit);
   observer.observe(box);
   document.fonts.addEventListener('loadingdone', fit);
@@ -51,7 +57,7 @@ function shrinkToFit(box: HTMLElement): void {
   if (!(text instanceof HTMLElement)) return;
   text.style.fontSize = '';
   const { fontSize, overflowY } = getComputedStyle(box);
-  // A box that scrolls covers nothing.
+  // Text in a box that scrolls cannot cover anything, so it need not shrink.
   if (overflowY !== 'visible') return;
   const room = OVERHANG * box.clientHeight;
   for (let px = Number.parseFloat(fontSize) - 1; px >= LEAST_PX && text.offsetHeight > room; px--)

@@ -3,12 +3,12 @@ import type { ReactNode } from 'react';
 export interface Choice<T> {
   readonly id: T;
   readonly words: ReactNode;
-  /** What a screen reader says, where the words are short for it. */
+  /** The choice's name for screen readers, if the visible text is an abbreviation. */
   readonly name?: string;
   readonly hint?: string;
 }
 
-/** A row of buttons, one of which is chosen. `chips` is the look of a filter. */
+/** A row of buttons, one of which is chosen. The class `chips` styles it as a filter. */
 export function Switch<T extends string>({
   label,
   choices,

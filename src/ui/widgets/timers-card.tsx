@@ -8,7 +8,7 @@ import type { CardPlace } from './card-button.tsx';
 import { FloatingCard } from './floating-card.tsx';
 import { TimersSwitch } from './timers-switch.tsx';
 
-/** Switches the timers of the open run. It closes then, because it lies on the chart. */
+/** The card that switches the open run's timers. It closes after a switch, because it covers the chart. */
 export function TimersCard({ scenario, ...place }: CardPlace & { scenario: ScenarioDoc }) {
   const { controller } = usePage();
   const hasInspector = useUi(hasDock);

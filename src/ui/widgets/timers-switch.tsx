@@ -7,14 +7,14 @@ import { Switch } from './switch.tsx';
 
 const TIMERS: readonly Timers[] = ['watchable', 'real'];
 
-/** `Timers: Fast and 3 changes`. */
+/** Returns the label of a scenario's timers, such as `Timers: Fast and 3 changes`. */
 export function timersWords(scenario: ScenarioDoc): string {
   const { timers, changes } = timersOf(scenario);
   const name = say.timers.names[timers];
   return say.timers.label(changes.length === 0 ? name : `${name} ${say.timers.changes(changes.length)}`);
 }
 
-/** Names the timers of a run that cannot be switched where it is shown. */
+/** A label that names a run's timers, for places where they cannot be switched. */
 export function TimersLabel({ scenario }: { scenario: ScenarioDoc }) {
   const { timers } = timersOf(scenario);
   return (
@@ -24,7 +24,7 @@ export function TimersLabel({ scenario }: { scenario: ScenarioDoc }) {
   );
 }
 
-/** Names the timers that every duration depends on, and offers the others. */
+/** The switch between fast and production timers, on which every duration depends. */
 export function TimersSwitch({
   scenario,
   onSwitch,

@@ -3,7 +3,7 @@ import { isImported } from '../../scenario/document/imported.ts';
 import { useUi } from '../state/context.ts';
 import { withRealIds } from '../subjects/imported.ts';
 
-/** Gives stores and Regions the ids that the stage shows: in an imported cluster, the operator's. */
+/** Returns a function that gives the stores and Regions in a text the ids that the stage shows: in an imported cluster, the real ids. */
 export function useRealIds(): (words: string) => string {
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
   return useCallback(

@@ -7,7 +7,7 @@ import { useUi } from '../state/context.ts';
 import { BAR_PX, dockHeights } from '../state/dock-height.ts';
 
 const STILL_MS = 2_000;
-/** In a talk, letters are this much larger than on a desk. */
+/** In full-screen mode, as in a talk, everything is drawn larger by this factor. */
 const TALK = 1.12;
 
 function listen(told: () => void): () => void {
@@ -20,12 +20,12 @@ function listen(told: () => void): () => void {
 }
 
 export interface Venue {
-  /** The page fills the screen, as in a talk. */
+  /** True in full-screen mode, as in a talk. */
   readonly isTalk: boolean;
-  /** The pointer has not moved for a while. */
+  /** True if the pointer has not moved for a while. Tracked only in full-screen mode. */
   readonly isStill: boolean;
   readonly isPhone: boolean;
-  /** How much larger than on a page of 1440 × 900 things are drawn. */
+  /** The scale factor of the drawing: 1 on a page of 1440 × 900. */
   readonly unit: number;
 }
 
@@ -43,12 +43,15 @@ export function useDockPx(): number {
   return isOpen ? dockHeights(dockPx, size).px : BAR_PX;
 }
 
-/** `takenPx` of the window's height are not the screen's to use. */
+/**
+ * Returns how the page is being viewed: full screen, phone, and scale factor. `takenPx` is the part of the window's height that something
+ * else, such as the dock, takes.
+ */
 export function useVenue(takenPx = 0): Venue {
   const isTalk = useSyncExternalStore(listen, isFullScreen);
   const { w, h } = useWindowSize();
   const isPhone = w <= PHONE_PX;
-  // A talk has no header, which makes up for the dock's bar.
+  // Full-screen mode has no header, which makes up for the dock's bar.
   const scale = Math.min(w / 1440, (h - Math.max(0, takenPx - (isTalk ? BAR_PX : 0))) / 900);
   const [isStill, setStill] = useState(true);
   useEffect(() => {
@@ -68,7 +71,7 @@ export function useVenue(takenPx = 0): Venue {
   return { isTalk, isStill, isPhone, unit: isPhone ? 0.8 : Math.max(0.66, scale) * (isTalk ? TALK : 1) };
 }
 
-/** `story.css` sizes everything by `--u`. */
+/** Returns the style that sets `--u`, the CSS unit by which `story.css` sizes everything. */
 export function unitStyle({ unit }: Pick<Venue, 'unit'>): CSSProperties & { '--u': string } {
   return { '--u': `${unit}px` };
 }

@@ -18,7 +18,10 @@ export function agentVerbs({ scenario, frame, region, selection, usual }: VerbCo
   ];
 }
 
-/** The agent of each other zone than the leader's, the selected one first. Where nobody relays just now, the voters that could. */
+/**
+ * Returns the agent of each zone other than the leader's, the selected one first. For a zone in which no replica relays now, returns the
+ * voters that could.
+ */
 function agentsOf({ stores, peers }: Frame, region: RegionRow, selected: StoreId | null): StoreRow[] {
   const members = stores.filter(({ id, health }) => region.stores.includes(id) && health !== 'down');
   const home = stores.find(({ id }) => id === region.leader)?.az;
@@ -34,7 +37,10 @@ function agentsOf({ stores, peers }: Frame, region: RegionRow, selected: StoreId
     .sort((a, b) => rank(a) - rank(b) || a.id - b.id);
 }
 
-/** A frame does not say what a dead store was, an agent or the leader, so the verb does not either. */
+/**
+ * Returns the button that restarts a dead store of the Region, or null. Its label says "store", because a frame does not say whether the
+ * store was an agent or the leader.
+ */
 function restartVerb({ stores }: Frame, region: RegionRow | undefined): Verb | null {
   const down = stores.find(
     ({ id, health, diskLost }) => region?.stores.includes(id) === true && health === 'down' && !diskLost,

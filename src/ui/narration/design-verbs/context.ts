@@ -3,14 +3,14 @@ import type { EntityRef } from '../../../model/inspection.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { Verb } from '../verbs.ts';
 
-/** What a design chooses its verbs by. */
+/** The state from which a design chooses its action buttons (verbs). */
 export interface VerbContext {
   readonly scenario: ScenarioDoc;
   readonly frame: Frame;
   readonly selection: EntityRef | null;
-  /** The chosen changefeed; without one, the first. */
+  /** The id of the chosen changefeed. If absent, the first changefeed is used. */
   readonly changefeed?: string | null;
   readonly region: RegionRow | undefined;
-  /** Split, Merge, Move leader and Kill capture, as they stand now. */
+  /** The default buttons in their current state: Split, Merge, Move leader and Kill capture. */
   readonly usual: readonly Verb[];
 }

@@ -41,7 +41,10 @@ function recoverVerb(id: Verb['id'], way: RecoveryWay, { scenario, frame }: Verb
   };
 }
 
-/** Another method starts where the first one did. Null where one can start now. */
+/**
+ * Returns the time to rewind to before a recovery can start; null if one can start now. A second recovery method starts at the same time as
+ * the first did.
+ */
 function wayBackToRecover({ way, disasterAtMs, phases }: RecoveryReport, isRunning: boolean): WayBack | null {
   const disasterAt = Math.round(disasterAtMs * US_PER_MS);
   const [first, second] = phases;

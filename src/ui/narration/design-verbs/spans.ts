@@ -19,7 +19,7 @@ export function spanVerbs({ frame, selection, changefeed = null }: VerbContext):
   ];
 }
 
-/** In the zone with the fewest captures. */
+/** Returns the button that adds a capture, in the zone with the fewest captures. */
 function addVerb(frame: Frame): Verb {
   const running = (zone: string) =>
     frame.captures.filter(({ az, health }) => az === zone && health !== 'down').length;
@@ -34,7 +34,7 @@ function addVerb(frame: Frame): Verb {
   };
 }
 
-/** From the capture with the most spans to the selected one, else to the one with the fewest. */
+/** Returns the button that moves a span from the capture with the most spans to the selected capture, or else to the one with the fewest. */
 function moveVerb(frame: Frame, selection: EntityRef | null, chosen: string | null): Verb {
   const { why, target } = say.story.verbs;
   const { changefeed, columns } = spansAt(frame, chosen);

@@ -16,12 +16,12 @@ const VERBS_OF: Readonly<Record<DesignId, (context: VerbContext) => readonly Ver
   'follower-replication': agentVerbs,
 };
 
-/** The four buttons of a document. */
+/** Returns the four action buttons (verbs) of a design, or the default ones if there is no design. */
 export function verbsFor(design: DesignId | null, context: VerbContext): readonly Verb[] {
   if (design === null) return context.usual;
   const verbs = VERBS_OF[design](context);
   const wayBack = wayBackOf(context.frame);
-  // The verbs of recovery are made for the time after a disaster.
+  // The recovery buttons are meant to be used after a disaster, so a disaster does not make them rewind.
   if (wayBack === null || (design === 'undo' && wayBack.why === 'disaster')) return verbs;
   return verbs.map(({ id }) => goingBack(id, wayBack));
 }

@@ -20,7 +20,7 @@ export function nodeNumberOf(process: string): string | undefined {
   return /-compute-(\d+)$/.exec(process)?.[1];
 }
 
-/** When a view will leave its own, silent node; null if it does not wait for that. */
+/** Returns when a view will be moved off its unresponsive compute node; null if the view is not waiting for that timeout. */
 export function moveOf({ cause, process }: ViewRow) {
   if (cause?.end !== 'timeout' || cause.endsAtMs === null || !cause.who.includes(process)) return null;
   return { process, node: nodeNumberOf(process) ?? '', endsAtMs: cause.endsAtMs };
@@ -31,7 +31,10 @@ interface Placed {
   readonly view: ViewRow;
 }
 
-/** They work on the selected view, else on one that is slow, else on the last. Clusters side by side are there to be compared, so all get the same. */
+/**
+ * Returns the action buttons for materialized views. They act on the selected view, else on a slow one, else on the last, and in all
+ * streaming clusters alike, so that the clusters stay comparable.
+ */
 export function viewVerbs({ frame, selection }: Pick<VerbContext, 'frame' | 'selection'>): Verb[] {
   const all = frame.streams.flatMap((stream) => stream.views.map((view) => ({ stream, view })));
   const chosen = viewOf(selection, frame) ?? all.find(({ view }) => isSlow(view)) ?? all.at(-1);

@@ -14,7 +14,7 @@ import type { Grab } from './grab.ts';
 import { endsOf, linkOf, pullOf, rowOf } from './grab.ts';
 import { say } from '../../strings/index.ts';
 
-/** What is held, where it can go, and what letting go there would do. */
+/** The overlay during a drag on the stage: what is dragged, where it can be dropped, and what a drop there would do. */
 export function DragOverlay({ grab, frame, layout }: { grab: Grab; frame: Frame; layout: StageLayout }) {
   return (
     <div className="pointer-events-none absolute inset-0 z-10" data-grab={grab.what}>

@@ -7,7 +7,7 @@ import { Menu } from '../../widgets/menu.tsx';
 import type { StageLayout } from '../layout.ts';
 import { rowOf } from './grab.ts';
 
-/** Several things could be meant by letting go there: the person says which. */
+/** The menu that asks which action is meant, when a drop on a store could mean several. */
 export function DropChoice({
   drop,
   layout,

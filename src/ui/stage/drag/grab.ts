@@ -6,13 +6,13 @@ import { refTo } from '../../base/refs.ts';
 import type { Band, StageLayout } from '../layout.ts';
 
 /**
- * What a person holds on the stage, and where.
+ * What the user is dragging on the stage, and where it is.
  *
  *     nothing ──pointer moves 5 px, or P on a replica──▶ held ──released, or Enter──▶ done, or asked which action
  *                                                         └──Escape, pointer lost──▶ nothing
  */
 export type Grab =
-  /** A replica on its way to another store; `at` is null when it is carried by keys. */
+  /** A replica that is being dragged to another store; `at` is null when it is moved with the keyboard. */
   | {
       readonly what: 'replica';
       readonly ref: EntityRef;
@@ -24,16 +24,16 @@ export type Grab =
   /** A zone's name, pulled down to take the zone down or up to bring it back. */
   | { readonly what: 'zone'; readonly zone: ZoneId; readonly pulled: number };
 
-/** Pulled this far, letting go means it. */
+/** A zone must be dragged at least this many pixels for the release to take effect. */
 export const PULL_PX = 36;
 
-/** What letting a zone go would do: nothing before it is pulled far enough. */
+/** Returns the action that releasing a dragged zone would take; null until the zone is dragged far enough. */
 export function pullOf(pulled: number): 'killAz' | 'restartAz' | null {
   if (Math.abs(pulled) < PULL_PX) return null;
   return pulled > 0 ? 'killAz' : 'restartAz';
 }
 
-/** The row of one store. A folded zone has none. */
+/** Returns the rectangle of a store's row; null if the store's zone is collapsed into one row. */
 export function rowOf({ bands }: StageLayout, store: StoreId): Rect | null {
   for (const { box, lines, isFolded } of bands) {
     const line = isFolded ? undefined : lines.find(({ stores }) => stores[0]?.id === store);
@@ -47,7 +47,7 @@ export function storeAt({ bands }: StageLayout, point: Point): StoreId | null {
   return band?.lines.findLast(({ y }) => y <= point.y)?.stores[0]?.id ?? null;
 }
 
-/** The zones in which a stroke begins and ends; null unless they are two. */
+/** Returns the two zones in which a dragged stroke begins and ends; null unless they are two different zones. */
 export function endsOf({ bands }: StageLayout, from: Point, to: Point): readonly [Band, Band] | null {
   const [a, b] = bands.filter(({ box }) => contains(box, from) || contains(box, to));
   return a === undefined || b === undefined ? null : [a, b];

@@ -15,7 +15,7 @@ import { say } from '../../strings/index.ts';
 
 const STEPS: Readonly<Record<string, 1 | -1>> = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 };
 
-/** What taking, moving and letting go of a thing on the stage does. `choose` asks which of several actions is meant. */
+/** Returns the handlers that begin, move and end a drag on the stage. `choose` asks the user which of several actions is meant. */
 export function grabsOn(
   { store, controller }: Page,
   layout: StageLayout,
@@ -71,7 +71,7 @@ export function grabsOn(
   };
   const pickUp = (event: KeyboardEvent): boolean => {
     const ref = event.target instanceof Element ? event.target.getAttribute('data-ref') : null;
-    // With the dock closed, P opens it.
+    // With the dock closed, P is the shortcut that opens the dock, and picks nothing up.
     if (event.code !== 'KeyP' || ref === null || !isExamining(store.getState())) return false;
     const first = drops(ref)[0];
     if (first === undefined) return false;
@@ -87,7 +87,7 @@ export function grabsOn(
       const at = grab.over === null ? -1 : stores.indexOf(grab.over);
       hold({ ...grab, over: stores[(at + by + stores.length) % stores.length] ?? null });
     }
-    // While something is held no key means anything else.
+    // During a drag every key except Tab is consumed.
     return event.key !== 'Tab';
   };
   return { begin, move, letGo, pickUp, carry };

@@ -11,7 +11,7 @@ import { DropChoice } from './drop-choice.tsx';
 import type { Grab } from './grab.ts';
 import { grabsOn } from './grabs.ts';
 
-/** A hand that trembles is no drag. */
+/** The pointer must move this many pixels before a press counts as a drag. */
 const DRAG_MIN_PX = 5;
 
 interface Press {
@@ -28,11 +28,11 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
   const page = usePage();
   const [grab, hold] = useState<Grab | null>(null);
   const frame = useUi((state) => (grab === null ? null : state.shown));
-  /** Where a replica was let go that could be meant in several ways. */
+  /** The drop of a replica that could mean several actions, while the user chooses one. */
   const [drop, setDrop] = useState<Drop | null>(null);
   const { begin, move, letGo, pickUp, carry } = grabsOn(page, layout, hold, setDrop);
   const press = useRef<Press | null>(null);
-  /** What the pointer holds, which its next event needs before React has rendered. */
+  /** The current pointer drag, in a ref because the next pointer event needs it before React has rendered. */
   const dragged = useRef<Grab | null>(null);
 
   const pointOf = (event: PointerEvent): Point => {
@@ -49,7 +49,7 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
       dragged.current = null;
       const { target, button, isPrimary, pointerType } = event;
       if (button !== 0 || !isPrimary || !(target instanceof Element)) return;
-      // A finger on a band scrolls the page.
+      // A touch on a zone's background scrolls the page, and starts no stroke.
       const isStroke = target.matches('.stage-band') && pointerType !== 'touch';
       if (isStroke || target.closest('.stage-cell, .stage-zone') !== null)
         press.current = { at: pointOf(event), ref: refUnder(event), pointer: event.pointerId };
@@ -74,7 +74,7 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
   useListeners(
     scene,
     {
-      // A drag ends without the click that would select what it began on.
+      // Suppress the click at the end of a drag, which would select the element where the drag began.
       click: (event) => {
         if (dragged.current !== null) event.stopPropagation();
         dragged.current = null;
@@ -89,7 +89,7 @@ export function StageDrag({ scene, layout }: { scene: RefObject<HTMLElement | nu
     true,
   );
 
-  // The pointer may hold something while the focus is elsewhere.
+  // Listen for Escape on the window, since the focus may be outside the stage during a pointer drag.
   const isHeld = grab !== null;
   useEffect(() => {
     if (!isHeld) return undefined;
