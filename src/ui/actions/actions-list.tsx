@@ -27,7 +27,7 @@ const LISTED_MAX = 7;
 
 interface Props {
   readonly target: EntityRef;
-  /** They come first. */
+  /** Verbs to list at the top of the menu, before the offers. */
   readonly verbs?: readonly Verb[] | undefined;
   readonly at: Point;
   readonly byKeyboard: boolean;
@@ -35,7 +35,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** What can be done to `target`, at a point of the window. */
+/** The menu of actions that can be done to `target`, opened at a point of the window. */
 export function ActionsList({ target: wanted, verbs: given, at, byKeyboard, side, onClose }: Props) {
   const { store, controller } = usePage();
   // The menu keeps its subject while the run plays on.

@@ -9,12 +9,12 @@ import { refUnder, useListeners } from '../widgets/listeners.ts';
 
 const ActionsList = late(async () => (await import('./actions-list.tsx')).ActionsList);
 
-/** A finger that rests so long asks for the menu; not every touch screen says so by itself. */
+/** A touch held this long opens the menu, because not every touch screen fires a `contextmenu` event. */
 const LONG_TOUCH_MS = 700;
 
 /**
- * The menu on a right click, a long touch or Enter: what can be done to the thing under it, impossible things with the
- * reason. `targetAt` knows what is only painted there.
+ * Opens the actions menu for the entity under a right click, a long touch or Enter; impossible actions are listed with the reason.
+ * `targetAt` can find entities that are only painted and have no DOM element.
  */
 export function ActionsMenu({
   children,
@@ -28,10 +28,10 @@ export function ActionsMenu({
   const touch = useRef(0);
   const [opened, setOpened] = useState<{ target: EntityRef; at: Point; byKeyboard: boolean } | null>(null);
   const open = (target: EntityRef, event: MouseEvent) => {
-    // Enter on a thing comes as a context menu without a pointer.
+    // Pressing Enter on an entity arrives as a `contextmenu` event without a pointer.
     const byKeyboard = !event.isTrusted || ('pointerType' in event && event.pointerType === '');
     setOpened({ target, at: { x: event.clientX, y: event.clientY }, byKeyboard });
-    // A message is caught, or it would be gone before anything is chosen.
+    // Pause and select a message in flight, or the message would be gone before the user has chosen an action.
     if (messageOf(target) === null) return;
     controller.pause();
     controller.select(target);

@@ -7,7 +7,7 @@ import { readTyped } from './form/entries.ts';
 import { useJudged } from './judge.ts';
 import { rank } from './palette-rank.ts';
 
-/** The value of the row that runs the typed text. It is then the only row, so Enter runs what is highlighted. */
+/** The value of the palette row that runs the typed text. When shown it is the only row, so Enter runs what is highlighted. */
 const TYPED = 'typed';
 
 interface Props {
@@ -17,10 +17,13 @@ interface Props {
   readonly onClose: () => void;
 }
 
-/** A dialog that searches its choices by words, and takes any action as text. A malformed one stays, to be corrected. */
+/**
+ * A dialog that filters its choices by search text, and also accepts any action typed as text. Malformed text stays in the input, to be
+ * corrected.
+ */
 export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
   const [text, setText] = useState('');
-  // A list that changes under the eyes cannot be read.
+  // Freeze the choices at opening: a list that keeps changing cannot be read.
   const [entries] = useState(choices);
   const actions = useVerdicts(entries);
   const typed = readTyped(text);
@@ -75,7 +78,7 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
                 >
                   <span className="flex items-baseline gap-3">
                     <span className="min-w-0 flex-1 truncate">{action.words}</span>
-                    {/* The words say the same: on a narrow page they have the whole line. */}
+                    {/* The hint only repeats the label, so a narrow page hides the hint and gives the label the whole line. */}
                     <span className="num max-w-[45%] shrink-0 truncate text-2xs text-ink-3 max-sm:hidden">
                       {action.hint}
                     </span>
@@ -91,14 +94,14 @@ export function ChoiceList({ choices, placeholder, onTyped, onClose }: Props) {
   );
 }
 
-/** The choices, with the engine's verdict on those that are offers. */
+/** Returns the choices, with the engine's reason filled in for each offered action that it would refuse. */
 function useVerdicts(choices: readonly Choice[]): readonly Choice[] {
   const offers = useMemo(() => choices.flatMap(({ offer }) => offer ?? []), [choices]);
   const reasons = new Map(useJudged(offers)?.map(({ impossible }, i) => [offers[i], impossible]));
   return choices.map((choice) => ({ ...choice, impossible: reasons.get(choice.offer) ?? choice.impossible }));
 }
 
-/** Stories are ranked by the library's search, and everything else by its words. */
+/** Returns the palette's ranking function: stories are ranked by the library's search, and other rows by their text. */
 function useFilter(choices: readonly Choice[], text: string): typeof rank {
   const [search] = useState(searchInPage);
   return useMemo(() => {

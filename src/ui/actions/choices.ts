@@ -10,7 +10,7 @@ import { DECLARED, fieldsOf, kindOf, wordsOfKind } from './form/fields.ts';
 export interface Choice {
   readonly words: string;
   readonly hint: string;
-  /** Further words that find it. */
+  /** Extra search terms that match this row. */
   readonly searchWords?: string;
   readonly impossible: string;
   readonly group: keyof Strings['palette']['groups'];
@@ -18,7 +18,7 @@ export interface Choice {
   readonly run: () => void;
 }
 
-/** What is searched; no two rows have the same. */
+/** Returns the text of a palette row that the search matches against. It is unique to the row. */
 export function valueOf({ group, words, hint, searchWords = '' }: Choice): string {
   return `${words}\t${hint}\t${searchWords}\t${group}`;
 }
@@ -29,7 +29,7 @@ export function choiceOf(offer: Offer, take: (offer: Offer) => void): Choice {
   return { words, impossible, group, offer, hint, searchWords: formerWords(offer), run: () => take(offer) };
 }
 
-/** A row for every action and fault. One that has parameters asks for them. */
+/** Returns a palette row for every kind of action and fault. A row whose action has parameters opens a form for them. */
 export function declaredChoices(
   take: (offer: Offer) => void,
   ask: (draft: Draft) => void,

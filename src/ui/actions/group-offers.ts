@@ -7,16 +7,19 @@ import { lateWords, say } from '../strings/index.ts';
 export const menuWords = () => lateWords('menu', inEnglish);
 
 export interface Group<Row> {
-  /** The thing that its actions are done to. */
+  /** The name of the entity that the group's actions apply to. */
   readonly title: string;
   readonly lines: readonly {
-    /** '' where the names need none. */
+    /** The label of a menu line; '' if the item names are clear without one. */
     readonly label: string;
     readonly items: readonly { readonly name: string; readonly row: Row }[];
   }[];
 }
 
-/** Groups by thing, and lines by kind of action, each where its first offer stood. What title and label say, a name leaves out. */
+/**
+ * Groups menu offers by target entity, and within a group into lines by kind of action, in order of first appearance. An item's name omits
+ * what the title and label already say.
+ */
 export function groupOffers<Row extends { readonly offer: Offer }>(
   rows: readonly Row[],
   frame: Frame,
@@ -25,7 +28,7 @@ export function groupOffers<Row extends { readonly offer: Offer }>(
   let title = '';
   for (const row of rows) {
     const { offer } = row;
-    // It is about every store, and stays with the one that offers it.
+    // A rolling restart affects every store, but is listed under the store that offers it.
     const isOfServer = offer.action.do === 'rollingRestart' && title !== '';
     title = thingOf(offer, frame) ?? (isOfServer ? title : say.palette.groups[offer.group]);
     const [label, name] = shortWordsOf(offer) ?? ['', offer.words];
@@ -50,7 +53,7 @@ function thingOf(offer: Offer, frame: Frame): string | null {
   return reading === undefined ? null : processWords(frame, reading.process);
 }
 
-/** Null for an offer that keeps its full words. */
+/** Returns an offer's line label and short name for the grouped menu; null if the offer keeps its full text. */
 function shortWordsOf(offer: Offer): readonly [label: string, name: string] | null {
   const { lines, names, moveReplica, moveSpan } = menuWords();
   const { labels } = say.offers;

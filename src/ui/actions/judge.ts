@@ -16,15 +16,15 @@ export async function judge<O extends Offer>(page: Page, offers: readonly O[]): 
 export async function refusalsOf({ engine, store }: Page, actions: readonly Action[]) {
   const answers = await engine.impossible(actions);
   const { arrows } = store.getState();
-  // A message that has arrived but is still drawn stays on offer: a click goes back to its flight.
+  // Actions on a message that has arrived but is still drawn stay enabled: a click rewinds to when the message was in flight.
   return answers.map((why) =>
     why?.[0] === 'no.message' && arrows.some(({ message }) => message.seq === why[1]) ? null : why,
   );
 }
 
 /**
- * The offers that the engine judged last; null before its first answer. It is asked again for each frame shown, and for each new
- * `offers`, so memoize them. The worker answers in order, so a late answer never replaces a newer one.
+ * Returns the offers with the engine's latest refusals; null before its first answer. The engine is asked again for each frame shown and
+ * each new `offers`, so memoize `offers`. The worker answers in order, so a late answer never replaces a newer one.
  */
 export function useJudged<O extends Offer>(offers: readonly O[]): readonly O[] | null {
   const page = usePage();

@@ -6,13 +6,16 @@ import { groupOffers, menuWords } from './group-offers.ts';
 import { OfferItem, useOfferRows } from './offer-items.tsx';
 import './offer-groups.css';
 
-/** The offers of a long menu, as titled groups of short names. The last line has the full words, or why they are refused. */
+/**
+ * The offers of a long menu, as titled groups of short names. A footer shows the focused offer's full text, and the reason if it is
+ * refused.
+ */
 export function OfferGroups({ offers, frame }: { offers: readonly Offer[]; frame: Frame }) {
   const rows = useOfferRows(offers);
   const named = useRealIds();
   const [focused, setFocused] = useState<string | null>(null);
   const offer = rows.find(({ key }) => key === focused)?.offer;
-  // Every item has its full words as its name, so a screen reader needs neither titles nor labels.
+  // Every item has its full text as its accessible name, so a screen reader needs neither titles nor labels.
   return (
     <>
       <div className="offer-groups" onBlur={() => setFocused(null)}>

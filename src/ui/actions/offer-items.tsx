@@ -15,7 +15,7 @@ export interface OfferRow {
   readonly isJudged: boolean;
 }
 
-/** The rows stay those of the moment when the menu opened; only the engine's verdicts change. */
+/** Returns the menu's rows, frozen when the menu opened; only the engine's refusals are updated. */
 export function useOfferRows(given: readonly Offer[]): readonly OfferRow[] {
   const { store } = usePage();
   const [offers] = useState(given);
@@ -46,8 +46,8 @@ export function OfferItems({ offers }: { offers: readonly Offer[] }) {
 }
 
 /**
- * With a `shortName` only that is seen, and the menu shows the rest for the item in focus. So a refused one still takes the focus.
- * The demo driver reads the words from the first child, and the reason from the only `span`.
+ * One offer in a menu. With a `shortName`, only that name is visible and the menu shows the rest for the focused item, so a refused item
+ * can still take the focus. The demo driver reads the text from the first child, and the reason from the only `span`.
  */
 export function OfferItem({
   row: { offer, isOmitted, isJudged },
@@ -72,7 +72,8 @@ export function OfferItem({
       {named(offer.impossible)}
     </span>
   );
-  // The demo driver takes the first row that has its words. It must find this one in its place, and learn why it is refused.
+  // The demo driver takes the first row whose text matches. So an omitted row stays in place, hidden, for the driver to learn why it is
+  // refused.
   if (isOmitted)
     return (
       reason && (

@@ -23,7 +23,7 @@ import { type Choice, choiceOf, declaredChoices } from './choices.ts';
 import { takeOffer } from './take-offer.ts';
 import { allVerbsIn, takeVerb } from './take-verb.ts';
 
-/** Everything that can be done at the moment when it opens, by words; and any action as text. */
+/** The command palette: a searchable list of everything that can be done at the moment it opens. It also accepts any action typed as text. */
 export function Palette() {
   const page = usePage();
   const close = () => page.store.setState({ paletteOpen: false });
@@ -35,7 +35,7 @@ export function Palette() {
   return <ChoiceList choices={choices} placeholder={say.palette.placeholder} onTyped={run} onClose={close} />;
 }
 
-/** What a waterfall can explain of the run so far. */
+/** Returns the palette rows that open a latency waterfall for the run so far: the slowest write and the worst lag. */
 function questionsOf({ store, controller }: Page): (readonly [words: string, run: () => void])[] {
   const { frame, cursor } = store.getState();
   const { explainSlowest, explainLag } = say.story.chart;
@@ -45,7 +45,7 @@ function questionsOf({ store, controller }: Page): (readonly [words: string, run
   return frame?.outcome.delivery.length === 0 ? [write] : [write, lag];
 }
 
-/** The selection's own actions come first. */
+/** Returns all rows of the palette, with the actions on the selected entity first. */
 function makeEntries(page: Page, close: () => void): readonly Choice[] {
   const { store, controller } = page;
   const { frame, selection } = store.getState();

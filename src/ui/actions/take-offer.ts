@@ -3,7 +3,7 @@ import { isReady } from '../offers/offer.ts';
 import { actTogether } from '../state/act-alone.ts';
 import type { Page } from '../state/page.ts';
 
-/** Does what is offered; where something is to be typed first, the form opens. */
+/** Runs an offered action, or opens the form if the action still needs input. */
 export function takeOffer({ store, controller }: Page, offer: Offer): void {
   if (isReady(offer)) void actTogether(controller, offer.action, offer.also);
   else store.setState({ asking: { action: offer.action, asks: offer.asks } });

@@ -15,17 +15,23 @@ import type { Controller } from '../state/controller.ts';
 import type { UiState } from '../state/store.ts';
 import { txnVerbs } from '../narration/txn-verbs.ts';
 
-/** A split, a merge or a transfer is over within this time, unless something is wrong. */
+/** A split, a merge or a leader transfer completes within this time, unless something is wrong. */
 const UNDER_WAY_US = 200_000;
 const STRIDE_US = 10_000;
 
-/** The visitor's last change of a Region may still be under way. It takes milliseconds, but slow motion makes seconds of them. */
+/**
+ * True if the user's last change of a Region may still be under way. A change takes milliseconds, but slow motion stretches that to
+ * seconds.
+ */
 export function isChanging(episode: Episode | null, now: number): boolean {
   const last = episode?.isMine === true ? episode.commands.at(-1) : undefined;
   return last !== undefined && 'region' in last && now - last.at < UNDER_WAY_US;
 }
 
-/** The four buttons, and for the More menu those of the usual four that a design has moved there, and a bank's. */
+/**
+ * Returns the four verbs shown as buttons, and the verbs of the More menu: default verbs that a design has displaced, and the transaction
+ * and client verbs.
+ */
 export function verbsIn(
   state: UiState,
   transfer: Highlights['transfer'],
@@ -63,12 +69,12 @@ function verbIn(state: UiState, id: VerbId): Verb | undefined {
   return allVerbsIn(state).find((verb) => verb.id === id);
 }
 
-/** The first story's load is too light to show what Split and Move leader cost. */
+/** True for the first story, whose load is too light to show what Split and Move leader cost without an extra write. */
 export function needsTestWrite({ scenario }: UiState): boolean {
   return scenario?.id === aStoreDies.id;
 }
 
-/** Carries a verb out, or says why not. Where it is no longer possible, the run goes back first. */
+/** Runs the action of a verb button, or shows why it cannot run. If the action was only possible earlier, the run is rewound first. */
 export async function takeVerb(controller: Controller, id: VerbId): Promise<void> {
   const verb = verbIn(controller.store.getState(), id);
   const wayBack = verb?.action === null ? verb.wayBack : undefined;
@@ -84,12 +90,12 @@ export async function takeVerb(controller: Controller, id: VerbId): Promise<void
   controller.toast('info', say.story.verbs.wentBack[wayBack.why](wayBack.to));
 }
 
-/** A quick second click ends the slow motion of the first, and acts as soon as that is done. */
+/** Runs a verb at the playhead. A quick second click skips the slow motion of the first, and acts as soon as the first action is done. */
 async function takeHere(controller: Controller, id: VerbId): Promise<void> {
   const { store } = controller.run;
   const { frame, selection, lastRegion } = store.getState();
   if (frame === null) return;
-  // The middle Region is another one after a split or a merge, but the visitor means this one.
+  // Remember the chosen Region: after a split or a merge another Region is in the middle, but the user still means this one.
   store.setState({ lastRegion: chosenRegion(frame, selection, lastRegion) ?? null });
   let verb = verbIn(store.getState(), id);
   for (
@@ -107,7 +113,7 @@ async function takeHere(controller: Controller, id: VerbId): Promise<void> {
     controller.toast('info', say.story.verbs.cannot(nameOfVerb(verb), verb.why));
     return;
   }
-  // The sentence names the click at once, however busy the worker is.
+  // Record the click now, so that the story's sentence mentions it at once, however busy the worker is.
   store.setState({ clicked: action });
   if (id === 'transfer' && action.do === 'txnBegin')
     controller.select(refTo.txn({ name: action.txn, startTs: 0 }));

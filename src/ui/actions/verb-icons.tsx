@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { MoreVerbId, VerbId } from '../narration/verbs.ts';
 
-/** Each verb in a few strokes: a cell, and in magenta what happens to it. */
+/** The SVG icon of each verb: a cell, and in magenta what happens to the cell. */
 export const ICONS: Readonly<
   Record<Exclude<VerbId, MoreVerbId>, ReactNode> & Partial<Record<VerbId, ReactNode>>
 > = {

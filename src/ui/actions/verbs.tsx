@@ -14,7 +14,7 @@ import { late } from '../widgets/late.ts';
 
 const ActionsList = late(async () => (await import('./actions-list.tsx')).ActionsList);
 
-/** Four verbs, always in their places, and a menu with everything else. `more` leads that menu. */
+/** The four verb buttons, in fixed positions, and a More menu with all other actions. The verbs in `more` come first in that menu. */
 export function Verbs({
   verbs,
   more,
@@ -27,7 +27,7 @@ export function Verbs({
   onPreview: (verb: VerbId | null) => void;
 }) {
   const { controller, store } = usePage();
-  // Each click sees what the one before it has done.
+  // Clicks are queued, so that each sees the effect of the previous one.
   const clicks = useRef(Promise.resolve());
   const take = ({ id }: Verb) => {
     onPreview(null);

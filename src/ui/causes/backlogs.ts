@@ -5,13 +5,13 @@ import type { FaultStatement } from '../../model/words/faults.ts';
 type Network = Pick<Frame, 'backlogs' | 'processes'>;
 type Ends = readonly [ProcessId, ProcessId];
 
-/** A process's zone, written as the end of a link. */
+/** Returns a function that maps a process to its zone, written as a link endpoint (`az:az-1`). */
 function zonesOf({ processes }: Network): (process: ProcessId) => string {
   const zones = new Map(processes.map(({ id, az }) => [id, `az:${az}`]));
   return (process) => zones.get(process) ?? process;
 }
 
-/** How many messages wait behind a cut. A cut of one way also holds up the handshakes of the other. */
+/** Returns how many messages are queued behind a network cut. A one-way cut also holds up the handshakes of the other direction. */
 export function waitingBehind(says: FaultStatement, network: Network): number {
   if (says[0] !== 'fault.zone-cut-off' && says[0] !== 'fault.link-cut') return 0;
   const zoneOf = zonesOf(network);

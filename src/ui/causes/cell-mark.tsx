@@ -5,20 +5,20 @@ import type { Font } from '../base/text-width.ts';
 import { Dots } from './dots.tsx';
 import type { Dot } from './dots.tsx';
 
-/** A lower cell has no room for a timer's bar below its words. */
+/** A replica cell shorter than this has no room for a timer's bar below its text. */
 const BAR_BELOW_PX = 21;
 
-/** A mark that stands in a replica's cell. */
+/** A mark drawn in a replica's cell: a quorum count, a voter's answer, a timer or a lock. */
 export interface CellMark {
   readonly is: 'count' | 'answer' | 'timer' | 'lock';
-  /** From the longest to the shortest. */
+  /** Alternative labels, from the longest to the shortest. */
   readonly names: readonly string[];
   readonly detail: string;
   readonly dots: readonly (readonly Dot[])[];
   readonly bar?: { readonly share: number; readonly isFirst: boolean };
 }
 
-/** All of a mark in words, for a tooltip and a screen reader. */
+/** Returns a cell mark's full text, for a tooltip and a screen reader. */
 export function spokenMark({ names, detail }: CellMark): string {
   return detail === '' ? (names[0] ?? '') : `${names[0]}: ${detail}`;
 }
@@ -66,7 +66,7 @@ export function InCell({ mark, w, h, unit }: { mark: CellMark; w: number; h: num
   );
 }
 
-/** What is left of a timer. */
+/** A bar that shows the remaining fraction of a timer. */
 export function Bar({ share }: { share: number }) {
   return (
     <i className="cause-bar">

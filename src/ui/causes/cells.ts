@@ -9,14 +9,14 @@ import { timerOf } from './timer.ts';
 
 export type Lock = NonNullable<Hold['lock']>;
 
-/** The locks that hold a late resolved ts. */
+/** Returns the locks that hold back a lagging resolved ts. */
 export function locksThatHold(frame: Frame): Lock[] {
   return frame.regions.flatMap(({ cause }) => (cause && holdOf(frame, cause).lock) ?? []);
 }
 
 /**
- * What a replica's cell shows of a wait: its own count, else its answer to another's, else a lock, else its timer. The timer's bar stays
- * under any of them. `role` is what the cell says without a mark.
+ * Returns the mark for a replica's cell: the replica's own quorum count, else its answer to another's request, else a lock, else its timer.
+ * The timer's bar stays under any of them. `role` is the cell's text without a mark.
  */
 export function cellMarkOf(
   frame: Frame,
@@ -30,7 +30,7 @@ export function cellMarkOf(
   const timers = frame.timers.filter((timer) => timer.region === region && timer.leftUs > 0);
   const process = storesById(frame.stores).get(store)?.process;
   const owned = timers.filter(({ owner }) => owner === process);
-  // A ban or a lease is the reason why the election timer does not help.
+  // Prefer a ban or lease timer: it explains why the election timer does not help.
   const own = owned.find(({ what }) => what !== 'election') ?? owned[0];
   const timer = own === undefined ? null : timerOf(own, timers);
 
@@ -42,7 +42,7 @@ export function cellMarkOf(
     const isCurrent = round.ended === null || round.ended.isWon || answer?.refusal !== null;
     return answer !== undefined && isCurrent ? (answerOf(round, answer) ?? []) : [];
   });
-  // A lost round stays for its refusals. Without any it would look open, as if the store still heard nobody.
+  // A lost round stays visible only to show its refusals. Without any it would look open, as if the store still heard nobody.
   const lost = rounds.find(
     (round) =>
       round.asker === store &&

@@ -4,7 +4,7 @@ import { say } from '../strings/index.ts';
 import type { Dot } from './dots.tsx';
 import type { CellMark } from './cell-mark.tsx';
 
-/** The Count, at the store that asks: a circle for each voter, in two groups for a joint configuration. */
+/** Returns the quorum count shown at the store that started a round: a circle for each voter, in two groups for a joint configuration. */
 export function countOf(round: RoundRow, askerTerm: number, role: string): CellMark {
   const { what, term, voters, answers, ended } = round;
   const words = say.causes.count;
@@ -26,7 +26,7 @@ export function countOf(round: RoundRow, askerTerm: number, role: string): CellM
   return { is: 'count', names, detail: tallies.join('; '), dots };
 }
 
-/** A voter's answer, with the reason for a no. */
+/** Returns the mark for a voter's answer in a quorum round, with the reason for a refusal. */
 export function answerOf({ what, asker }: RoundRow, answer: Answer): CellMark | null {
   const words = say.causes.count;
   const { refusal, other, isCounted } = answer;
@@ -35,7 +35,7 @@ export function answerOf({ what, asker }: RoundRow, answer: Answer): CellMark | 
     const { long, short } = words.refusals[refusal];
     return { is: 'answer', names: [long(other), short(other)], detail, dots: [['no']] };
   }
-  // The other rounds repeat all the time, so their yes is no news.
+  // Rounds other than elections repeat all the time, so a yes in them is not worth showing.
   if (what !== 'vote' && what !== 'pre-vote') return null;
   const names = [words.yes(what === 'vote', asker), words.yesShort(asker)];
   return { is: 'answer', names, detail, dots: [[isCounted ? 'yes' : 'none']] };

@@ -3,7 +3,10 @@ import './causes.css';
 
 export type Dot = 'yes' | 'no' | 'none';
 
-/** The circles of a Count, one for each voter: yes, no, or empty for no answer. Whoever shows them also says them in words. */
+/**
+ * The circles of a quorum count, one for each voter: yes, no, or empty for no answer. They are hidden from screen readers, so the caller
+ * must also give the count as text.
+ */
 export function Dots({ dots }: { dots: readonly Dot[] }) {
   return (
     <span className="cause-dots" aria-hidden="true">

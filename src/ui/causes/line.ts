@@ -9,11 +9,11 @@ import { brief } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import type { CellMark } from './cell-mark.tsx';
 
-/** The Line of a cause: it leads from a stuck surface to the root, and marks the lock on its way. */
+/** The line drawn from something that is stuck to the root cause of the wait, with the lock involved, if any. */
 export interface Hold {
-  /** From the longest to the shortest. */
+  /** Alternative labels for the line, from the longest to the shortest. */
   readonly names: readonly string[];
-  /** The processes at which it ends. */
+  /** The processes at which the line ends. */
   readonly ends: readonly ProcessId[];
   readonly lock: { readonly region: RegionId; readonly store: StoreId; readonly mark: CellMark } | null;
 }

@@ -6,9 +6,9 @@ import { changeOf, type Entry, type Write } from '../subjects/replicas.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import './log.css';
 
-/** An entry needs this width for a short write. */
+/** The width that a log entry needs to show a short write. */
 const SLOT_PX = 58;
-/** Lower than this, an entry has one line. */
+/** A log entry shorter than this shows only one line of text. */
 const TWO_LINES_PX = 34;
 
 /** How many slots wide an entry is: a name such as CommitMerge is longer than a write. */
@@ -22,14 +22,14 @@ export function slotsIn(log: LogPicture, indexes: readonly number[]): number {
   return indexes.reduce((sum, index) => sum + slotsOf(log, index), 0);
 }
 
-/** The indexes that a log of this width has room for, in order. */
+/** Returns the log indexes that fit into `width` pixels, in ascending order. */
 export function indexesIn(log: LogPicture, width: number, slotPx = SLOT_PX): number[] {
   return log.indexes
     .filter((_, i) => i < 2 || slotsIn(log, log.indexes.slice(0, i + 1)) <= width / slotPx)
     .toSorted((a, b) => a - b);
 }
 
-/** `a=1`. A workload's long key is known by its first letters. */
+/** Formats a write as `a=1`. A workload's long key is shortened to its first letters. */
 export function writeWords({ key, value }: Write): string {
   const shown = value === null ? '∅' : short(value);
   // A workload's value begins with its key.
@@ -44,7 +44,7 @@ interface EntriesProps {
   readonly h: number;
 }
 
-/** One store's entries. The colour is the term, hollow is in memory and filled is on disk. A line stands behind the commit index. */
+/** One store's Raft log entries. The colour is the term, hollow is in memory and filled is on disk. A line is drawn after the commit index. */
 export function LogEntries({ log, row, indexes, w, h }: EntriesProps) {
   const withIds = useRealIds();
   const committed = Math.max(...log.rows.map(({ commit }) => commit));
@@ -96,7 +96,7 @@ interface BoxProps {
   readonly slot: Slot;
   readonly state: State;
   readonly isCommitted: boolean;
-  /** It waits to be applied. */
+  /** True if the entry is waiting to be applied. */
   readonly waits: boolean;
   readonly w: number;
   readonly h: number;
@@ -141,7 +141,7 @@ function partOf(entry: Entry | null): string | undefined {
   return entry?.write ? String(entry.write.value) : changeOf(entry);
 }
 
-/** An entry's write if that fits into `w`, or else its kind. */
+/** Returns a log entry's label: its write if that fits into `w` pixels, or else its kind. */
 export function labelOf(entry: Entry | null, w = Infinity): { text: string; isWrite: boolean } {
   const font = { px: 12, weight: 500 };
   const write = entry?.write;
@@ -152,7 +152,7 @@ export function labelOf(entry: Entry | null, w = Infinity): { text: string; isWr
   return { text: value ?? name ?? fit(names.at(-1) ?? '', font, w - 2), isWrite: value !== undefined };
 }
 
-/** From the longest to the shortest. */
+/** Returns alternative names for a log entry's kind, from the longest to the shortest. */
 function namesOf(entry: Entry | null): readonly string[] {
   const words = say.causes.log;
   if (entry === null) return [words.states.missing];
@@ -160,7 +160,7 @@ function namesOf(entry: Entry | null): readonly string[] {
   return kind === 'empty' ? [words.termBegins(term), words.term(term), `t${term}`] : words.kinds[kind];
 }
 
-/** What hollow, filled, the line and stripes mean. */
+/** The legend of the Raft log picture: what hollow, filled, the line and stripes mean. */
 export function LogKey({ hasUnapplied }: { hasUnapplied: boolean }) {
   const { states, committed, unapplied } = say.causes.log;
   return (

@@ -13,23 +13,23 @@ import { statesOf, timersOfProcesses } from './standing.ts';
 import type { StoreState } from './standing.ts';
 import { shareLeft, timeLeft } from './timer.ts';
 
-/** A fault, or a state or timer that stands in no cell: a few words at the place where it is. */
+/** A short label on the stage, at the process or link concerned: a fault, or a state or timer that no replica cell shows. */
 export interface Note {
   readonly id: string;
   readonly icon: 'stall' | 'slow' | 'cut' | 'disk' | 'clock' | 'timer' | 'leaves';
   /** One process, or the two ends of a link. A zone is `az:az-1`. */
   readonly ends: readonly [ProcessId] | readonly [ProcessId, ProcessId];
-  /** Of a session's timer: the process whose session it is. */
+  /** For a session's timer, the process that holds the session. */
   readonly holder?: ProcessId;
   readonly isOneWay: boolean;
-  /** 0 unless it concerns one Region. */
+  /** The Region concerned; 0 if the note is not about one Region. */
   readonly region: RegionId;
   readonly words: string;
-  /** The whole of it, for a tooltip and a screen reader. */
+  /** The note's full text, for a tooltip and a screen reader. */
   readonly sentence: string;
-  /** The id of the fault; of several that add up, the newest. */
+  /** The id of the note's fault; the newest if several faults add up. */
   readonly fault?: string | undefined;
-  /** What is left of a timer. */
+  /** The remaining fraction of a timer, from 0 to 1. */
   readonly share?: number;
 }
 
@@ -59,7 +59,7 @@ export function notesOf(frame: Frame): Note[] {
   return [...timers, ...faults, ...reconnecting, ...states, ...drained, ...stoppedOf(frame)];
 }
 
-/** A note's words with its ends, for a place that does not show them. */
+/** Returns a note's text prefixed with its process or link, for use where the position does not show them. */
 export function namedNote(
   { ends, isOneWay, words }: Pick<Note, 'ends' | 'words'> & Partial<Note>,
   nameOf: (end: ProcessId) => string,
@@ -67,7 +67,7 @@ export function namedNote(
   return `${ends.map(nameOf).join(isOneWay === true ? ' → ' : ' ↔ ')}: ${words}`;
 }
 
-/** Every active fault and stopped process in a few words. A disaster stands for all that it has stopped. */
+/** Returns a short label for every active fault and stopped process. After a disaster, one label replaces them all. */
 export function faultTagsOf(frame: Frame): string[] {
   if (isUpstreamLost(frame)) return [say.lesson.upstreamLost];
   const nameOf = (end: string) => {
@@ -123,7 +123,7 @@ function noteAt(process: ProcessId, words: string, frame: Frame): Omit<Note, 'id
   };
 }
 
-/** Processes that are down or paused, and have no row on the stage to say so. A disaster is drawn by itself. */
+/** Returns notes for processes that are down or paused and have no row on the stage to show it. A disaster is drawn separately. */
 function stoppedOf(frame: Frame): Note[] {
   const { processes, recovery } = frame;
   return processes.flatMap(({ id, kind, cluster, health }): Note[] => {
@@ -137,7 +137,7 @@ export function endName(end: string, frame: Frame): string {
   return end.startsWith('r-store-') ? say.story.process(end) : withStageNames(withZoneNames(end, frame));
 }
 
-/** Delays of one disk or link add up, and other faults that say the same are one. */
+/** Merges faults: delays of one disk or link are summed, and other duplicates are dropped. */
 function summed(faults: readonly FaultStatement[]): FaultStatement[] {
   const sums = new Map<string, FaultStatement>();
   for (const says of faults.map(withoutIo)) {
@@ -154,20 +154,23 @@ function isDelay([kind]: FaultStatement): boolean {
   return kind === 'fault.link-slow' || kind === 'fault.disk-slow';
 }
 
-/** The same for faults that share a note. */
+/** Returns a key that is equal for faults that share one note. */
 function placeOf(says: FaultStatement): string {
   return withoutIo(says)
     .slice(0, isDelay(says) ? -1 : undefined)
     .join();
 }
 
-/** A sick disk has one note, whichever of its writes are affected. */
+/** Drops the kind of I/O from a disk fault, so that a disk has one note whichever of its writes are affected. */
 function withoutIo(says: FaultStatement): FaultStatement {
   if (says[0] === 'fault.disk-slow') return [says[0], says[1], says[2]];
   return says[0] === 'fault.disk-stalled' ? [says[0], says[1]] : says;
 }
 
-/** Null for a zone that is cut off, which its band shows, unless messages wait for it. */
+/**
+ * Returns the icon, place and text of a fault's note. Null for a cut-off zone with no queued messages, because the zone's band shows the
+ * cut.
+ */
 function drawnAs(
   says: FaultStatement,
   waiting = 0,

@@ -7,7 +7,10 @@ import type { Ts } from '../../model/ts.ts';
 import { compared } from './receipt-data.ts';
 import type { KeyRow, RowsReceipt, ValueReceipt } from './receipt-data.ts';
 
-/** What says that the second cluster has upstream's data: the end of all copying, a checkpoint, or a syncpoint or recovery at `ts`. */
+/**
+ * The grounds for claiming that the downstream cluster has upstream's data: replication has finished, a checkpoint, or a syncpoint or
+ * recovery at `ts`.
+ */
 export type Claim =
   | { readonly is: 'at-rest' }
   | { readonly is: 'checkpoint'; readonly changefeed: ChangefeedId }
@@ -45,7 +48,7 @@ function newest(writes: readonly Write[], cluster: Write['cluster'], upTo: Ts): 
   return found;
 }
 
-/** The timestamps at which the claim reads upstream and the second cluster. */
+/** Returns the timestamps at which to read upstream and downstream in order to check the claim. */
 function boundsOf(claim: Claim, records: readonly TraceRecord[], now: SimTime): readonly [Ts, Ts] {
   if (claim.is === 'at-rest') return [TS_MAX, TS_MAX];
   let bounds: readonly [Ts, Ts] = [TS_ZERO, TS_MAX];
@@ -61,7 +64,7 @@ function boundsOf(claim: Claim, records: readonly TraceRecord[], now: SimTime): 
   return bounds;
 }
 
-/** Every key that the claim covers, in key order. */
+/** Compares upstream and downstream for every key that the claim covers, in key order. */
 export function keysAt(claim: Claim, records: readonly TraceRecord[], now: SimTime): KeyRow[] {
   const writes = writesOf(records, now);
   const [upTo, asOf] = boundsOf(claim, records, now);
@@ -69,10 +72,10 @@ export function keysAt(claim: Claim, records: readonly TraceRecord[], now: SimTi
   return [...new Set([...here.keys(), ...there.keys()])].sort().flatMap((key): KeyRow[] => {
     const [owed, copy] = [here.get(key), there.get(key)];
     const version = owed ?? copy;
-    // The second cluster has rows of its own, such as the table of syncpoints.
+    // Skip rows that belong to the downstream cluster itself, such as the table of syncpoints.
     if (version === undefined || (owed === undefined && version.sourceTs === TS_ZERO)) return [];
     const found = copy?.value ?? null;
-    // A checkpoint lets the copy be ahead of it.
+    // The downstream copy may legitimately be newer than the checkpoint.
     const isAhead = claim.is === 'checkpoint' && copy !== undefined && copy.sourceTs > (owed?.ts ?? 0);
     const told = isAhead ? found : (owed?.value ?? null);
     const present = told === null ? 'extra' : 'stale';
@@ -90,7 +93,7 @@ export function rowsReceipt(claim: Claim, all: readonly KeyRow[], keys: readonly
   return { form: 'rows', claim: claim.is, differing, rows, holds: all.length === 0 ? null : differing === 0 };
 }
 
-/** The bank's sum, beside the one furthest from it that a snapshot of all accounts in the second cluster has. */
+/** Compares the bank's correct total with the total furthest from it in any downstream snapshot of all accounts. */
 export function copiedSum(records: readonly TraceRecord[]): ValueReceipt {
   const writes = writesOf(records, Infinity).filter(({ value }) => balanceOf(value) !== null);
   const sumOf = (accounts: Iterable<Write>) =>

@@ -28,33 +28,33 @@ export type SlipLabel =
   | 'now'
   | 'copiedUpTo';
 
-/** One side of a receipt for one value. */
+/** One of the two values that a receipt compares, with its label and time. */
 export interface Slip {
   readonly label: SlipLabel;
-  /** The key or view that the label speaks of. */
+  /** The key or materialized view that the label refers to. */
   readonly of?: string;
   readonly at: SimTime | null;
-  /** Null: there is none. */
+  /** The value shown; null if there is no value. */
   readonly value: string | number | null;
 }
 
-/** Null: there is nothing to compare, because nobody has answered or nothing was copied. */
+/** True if the guarantee held. Null if there is nothing to compare, because no answer came or nothing was copied. */
 type Holds = boolean | null;
 
 export interface ValueReceipt {
   readonly form: 'value';
   readonly told: Slip;
   readonly found: Slip;
-  /** Null: the two are not to be compared, as when a write was never acknowledged. */
+  /** The relation shown between the two values. Null if they cannot be compared, as when a write was never acknowledged. */
   readonly sign: '=' | '≠' | '<' | '>' | null;
   readonly holds: Holds;
-  /** Of a promise of progress: how long somebody has waited. */
+  /** For a progress guarantee, how long the wait has lasted. */
   readonly waitUs?: number;
 }
 
 export interface KeyRow {
   readonly key: string;
-  /** Upstream, and in the second cluster; null: absent. */
+  /** The key's value upstream, to compare with the downstream value in `found`. Either is null if the key is absent. */
   readonly told: string | null;
   readonly found: string | null;
   readonly status: 'equal' | 'missing' | 'stale' | 'extra';
@@ -62,24 +62,24 @@ export interface KeyRow {
 
 export interface RowsReceipt {
   readonly form: 'rows';
-  /** What says that the two clusters are equal. */
+  /** The grounds on which the two clusters should be equal. */
   readonly claim: 'at-rest' | 'checkpoint' | 'point';
   readonly differing: number;
   readonly rows: readonly KeyRow[];
   readonly holds: Holds;
 }
 
-/** What somebody was told, beside what is there. */
+/** Evidence for or against a guarantee: what was promised, beside what was actually found. */
 export type Receipt = ValueReceipt | RowsReceipt;
 
-/** Two values that should be equal. */
+/** Returns a receipt for two values that should be equal. */
 export function compared(told: Slip, found: Slip): ValueReceipt {
   if (found.at === null && found.value === null) return undecided(told, found);
   const holds = told.value === found.value;
   return { form: 'value', told, found, sign: holds ? '=' : '≠', holds };
 }
 
-/** Silence is neither right nor wrong. */
+/** Returns a receipt without a verdict, for when no answer came: that is neither right nor wrong. */
 export function undecided(told: Slip, found: Slip): ValueReceipt {
   return { form: 'value', told, found, sign: null, holds: null };
 }

@@ -3,7 +3,7 @@ import { asBalance, keyInSentence, short } from '../base/short.ts';
 import type { Receipt, RowsReceipt, Slip, ValueReceipt } from './receipt-data.ts';
 import './receipt.css';
 
-/** What somebody was told, beside what is there. It is all text, and as wide as its parent. */
+/** Renders a receipt: what was promised, beside what was found. It is plain text, and as wide as its parent. */
 export function ReceiptMark({ receipt }: { receipt: Receipt }) {
   return (
     <fieldset
@@ -25,7 +25,7 @@ function verdictOf({ holds }: Receipt): keyof typeof SIGNS {
 
 const SIGNS = { right: '✓', wrong: '✗', undecided: '?' };
 
-/** A value that stands beside an `other` one. */
+/** Formats a receipt's value, shortened so that it can still be distinguished from `other`. */
 function shown(value: Slip['value'], other: Slip['value']): string {
   if (value === null) return say.breaking.nothing;
   if (typeof value === 'number') return String(value);
@@ -44,7 +44,7 @@ function OneValue({ receipt }: { receipt: ValueReceipt }) {
   );
 }
 
-/** These labels leave the key to the value: `a=4`. */
+/** Labels whose key is shown with the value (`a=4`) rather than before the label. */
 const WITH_KEY: ReadonlySet<Slip['label']> = new Set([
   'acked',
   'unacked',

@@ -11,17 +11,20 @@ import { undecided } from './receipt-data.ts';
 import type { Slip, SlipLabel, ValueReceipt } from './receipt-data.ts';
 import { shortTs } from '../strings/format.ts';
 
-/** A promise that one number is not below another, or with `isLimit` not above it. */
+/** An ordering guarantee: a number is never below its bound or, with `isLimit`, never above it. */
 interface Order {
   readonly labels: readonly [bound: SlipLabel, next: SlipLabel];
-  /** The two numbers as the check reported them. */
+  /** The bound and the offending number, as the check reported them. */
   readonly reported: readonly [bound: number, next: number];
   readonly kinds: readonly TraceKind[];
-  /** Where a run that keeps the promise has them. Without `bound`, each number is the bound of the next. */
+  /**
+   * `next` and `bound` extract the two numbers from the trace of a run without the violation. Without `bound`, each number is the bound of
+   * the next.
+   */
   readonly next: (event: TraceEvent) => number | false;
   readonly bound?: (event: TraceEvent) => number | false;
   readonly isLimit?: true;
-  /** The numbers are no timestamps. */
+  /** Set if the numbers are plain values and not timestamps. */
   readonly isPlain?: true;
 }
 
@@ -96,7 +99,7 @@ const ORDERS: readonly Case<Order | null>[] = [
   })),
 ];
 
-/** All that `ORDERS` names. */
+/** Every kind of trace record that `ORDERS` reads. */
 export const PROMISE_KINDS: readonly TraceKind[] = [
   'tso.granted',
   'tso.window-saved',
@@ -117,11 +120,14 @@ export const promiseKindsFor = (says: ViolationStatement): readonly TraceKind[] 
 
 export const hasTwoNumbers = (says: ViolationStatement): boolean => orderOf(says) !== null;
 
-/** A changefeed stands still when this promise is broken. */
+/** True if the violation is of a progress guarantee, which stalls a changefeed when broken. */
 export const isOfProgress = ([name]: ViolationStatement): boolean =>
   name.startsWith('resolved-ts-progress.') || name === 'store-id.outdated';
 
-/** Where no read, sum or row is wrong: the wait, or the two numbers of the promise. Null if it has neither. */
+/**
+ * Returns the receipt for a violation with no wrong read, sum or row: the wait, or the two numbers of an ordering guarantee. Null if the
+ * violation has neither.
+ */
 export function promiseReceipt(
   says: ViolationStatement,
   at: SimTime,
@@ -151,7 +157,7 @@ function signOf(a: number, b: number): '<' | '=' | '>' {
   return a < b ? '<' : '>';
 }
 
-/** The first number from `moment` on, or else the last before it, with the bound that it had. */
+/** Returns the first number at or after `moment`, or else the last before it, with the bound that applied to that number. */
 function pairNear(order: Order, moment: SimTime, records: readonly TraceRecord[]) {
   let bound: number | null = null;
   let pair: readonly [bound: number | null, next: number | null, at: SimTime | null] = [null, null, null];

@@ -16,14 +16,14 @@ export interface Operation {
   readonly client: ProcessId;
   readonly op: ClientOp;
   readonly since: SimTime;
-  /** What it writes. */
+  /** The value that the operation writes. */
   readonly value: string | null;
   readonly expected: string | null;
-  /** When it was acknowledged; Infinity: never. */
+  /** When the operation was acknowledged; Infinity if never. */
   at: SimTime;
-  /** What a read or a swap found. */
+  /** The value that a read or a compare-and-swap found. */
   got: string | null;
-  /** False for a read, and for a swap that found something else. */
+  /** True if the operation writes: false for a read, and for a compare-and-swap that found another value. */
   writes: boolean;
 }
 
@@ -73,7 +73,10 @@ export function readAsked(
   return { key, client, since, written: ackedBefore(operations, since)?.value ?? null };
 }
 
-/** The client's read that began nearest to the asked one: once runs have parted, a workload's moments differ. */
+/**
+ * Returns the client's read that began nearest to `since`. The match is not exact, because a workload's timing differs once two runs have
+ * diverged.
+ */
 export function readOf(
   { client, since }: ReadAsked,
   operations: readonly Operation[],
@@ -116,7 +119,7 @@ export function readReceipt(asked: ReadAsked, records: readonly TraceRecord[]): 
     : receipt;
 }
 
-/** A swap that succeeded, beside the one before it: it must have found what that one wrote. */
+/** Compares a successful compare-and-swap with the write before it: the swap must have found that write's value. */
 export function swapReceipt(key: string, at: SimTime, records: readonly TraceRecord[]): ValueReceipt {
   const won = operationsOn(records, key)
     .filter((each) => each.writes && each.at < Infinity)

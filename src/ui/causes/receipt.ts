@@ -13,13 +13,13 @@ import { PROMISE_KINDS, promiseKindsFor, promiseReceipt } from './receipt-promis
 import { readAsked, readReceipt, swapReceipt } from './receipt-reads.ts';
 import type { ReadAsked } from './receipt-reads.ts';
 
-/** What a receipt is about. It is taken from the run that broke, and any run of the same story can answer it. */
+/** What a receipt compares. It is derived from the run with the violation, and can be evaluated on any run of the same story. */
 export type Question =
   | ({ readonly is: 'read' } & ReadAsked)
   | { readonly is: 'swap'; readonly key: string; readonly at: SimTime }
   | { readonly is: 'sum'; readonly at: SimTime }
   | { readonly is: 'copied-sum' }
-  /** `keys`: the ones to show. */
+  /** A comparison of upstream and downstream rows, of which `keys` are shown. */
   | { readonly is: 'rows'; readonly claim: Claim; readonly keys: readonly string[] }
   | { readonly is: 'view'; readonly stream: string; readonly view: string; readonly epoch: number }
   | { readonly is: 'promise'; readonly says: ViolationStatement; readonly at: SimTime };
@@ -36,7 +36,7 @@ const COPY_KINDS: readonly TraceKind[] = [
   'recovery.ended',
 ];
 
-/** All that any receipt reads: an engine must keep these from the beginning on. */
+/** Every kind of trace record that any receipt reads. An engine must keep these records from the start of the run. */
 export const RECEIPT_KINDS: readonly TraceKind[] = [
   ...new Set<TraceKind>([
     ...CLIENT_KINDS,
@@ -70,7 +70,7 @@ export function topicOf([name]: ViolationStatement): Question['is'] {
   }
 }
 
-/** The records that the question about this violation, and its receipts, need. */
+/** Returns the kinds of trace record needed to build the receipts for this violation. */
 export function receiptKindsFor(says: ViolationStatement): readonly TraceKind[] {
   switch (topicOf(says)) {
     case 'read':
@@ -88,11 +88,11 @@ export function receiptKindsFor(says: ViolationStatement): readonly TraceKind[] 
   }
 }
 
-/** `records`: of the run in which the check said so at `at`. */
+/** Returns what a receipt should compare for a violation. `records` are from the run in which the check reported the violation at `at`. */
 export function questionOf(says: ViolationStatement, at: SimTime, records: Records): Question {
   const rows = (claim: Claim): Question => {
     const wrong = keysAt(claim, records, at).filter(({ status }) => status !== 'equal');
-    // One of each kind comes first: three missing keys would hide that others are stale.
+    // List one key of each status first: three missing keys would hide that others are stale.
     const firsts = wrong.filter((row) => wrong.find(({ status }) => status === row.status) === row);
     const keys = [...new Set([...firsts, ...wrong])].slice(0, ROWS_SHOWN).map(({ key }) => key);
     return { is: 'rows', claim, keys };
@@ -121,7 +121,7 @@ export function questionOf(says: ViolationStatement, at: SimTime, records: Recor
   }
 }
 
-/** What somebody was told, beside what is there. `records` reach up to the frame. */
+/** Builds the receipt (what was promised, beside what was found) for a run whose `records` reach up to the frame. */
 export function receiptOf(question: Question, frame: Frame, records: Records): Receipt | null {
   switch (question.is) {
     case 'read':
@@ -152,7 +152,10 @@ export function receiptOf(question: Question, frame: Frame, records: Records): R
   }
 }
 
-/** The trace has a view's rows only as a count and a digest, so the check's word decides whether they are the right ones. */
+/**
+ * Builds the receipt for a materialized view. The trace has its rows only as a count and a digest, so the check's verdict decides whether
+ * they are right.
+ */
 function viewReceipt({ stream, view, epoch }: Extract<Question, { is: 'view' }>, records: Records): Receipt {
   let commit: { at: SimTime; epoch: number; rows: number } | null = null;
   const expected = new Map<number, number>();
@@ -184,7 +187,7 @@ function viewReceipt({ stream, view, epoch }: Extract<Question, { is: 'view' }>,
   };
 }
 
-/** The receipt above a bank's accounts: the sum after a disaster, or else the newest wrong one that a reader got. */
+/** Returns the receipt shown above a bank's accounts: the total after a disaster, or else the newest wrong total that a reader got. */
 export function receiptAt(frame: Frame, records: Records): Receipt | null {
   const past = records.filter(({ at }) => at <= frame.at);
   const { cluster, reads, sum, accounts } = accountsAt(past, frame.at);

@@ -4,7 +4,7 @@ import { say } from '../strings/index.ts';
 import type { CellMark } from './cell-mark.tsx';
 import { shortKey } from '../base/short.ts';
 
-/** `0.25 s`: two digits tell the timers of one election apart. */
+/** Formats a timer's remaining time, as `0.25 s`. Two decimals distinguish the timers of one election. */
 export function timeLeft({ leftUs }: TimerRow): string {
   if (leftUs >= 60e6) return longSpan(leftUs);
   return `${(leftUs / 1e6).toFixed(leftUs < 9_995_000 ? 2 : 1)} s`;
@@ -14,7 +14,7 @@ export function shareLeft({ leftUs, fullUs }: TimerRow): number {
   return Math.min(1, leftUs / fullUs);
 }
 
-/** The Timer: a bar that drains. `rivals` are the other timers of its Region; the first of its kind to run out is bold. */
+/** Returns a timer's cell mark, a bar that drains. `rivals` are the Region's other timers; the first of each kind to expire is bold. */
 export function timerOf(timer: TimerRow, rivals: readonly TimerRow[]): CellMark {
   const left = timeLeft(timer);
   const { what, of } = timer;

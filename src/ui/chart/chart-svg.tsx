@@ -5,11 +5,11 @@ import { shapesOf } from './layout.ts';
 import type { Panel, Shape } from './shapes.ts';
 import { useColours } from './use-colours.ts';
 
-/** Lettering of this size is as large as the text around the chart. */
+/** The chart font size that equals 1 em, the size of the text around the chart. */
 const EM = 12;
 const ANCHORS = { left: 'start', center: 'middle', right: 'end' } as const;
 
-/** Draws as SVG, for a chart that changes a few times a second at most. All paint is in attributes, so an exported picture keeps it. */
+/** Draws a chart as SVG, for charts that change a few times a second at most. All styling is in attributes, so an exported image keeps it. */
 export function ChartSvg({ chart, size }: { chart: Chart; size: Size }) {
   return <ShapesSvg shapes={shapesOf(chart, useColours())} size={size} />;
 }

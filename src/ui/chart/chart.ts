@@ -5,11 +5,11 @@ import type { TimeWindow } from '../state/chart-window.ts';
 import type { Scale } from './scales.ts';
 import type { Common, Shape } from './shapes.ts';
 
-/** Plots above each other, on one time axis. They and the axis have the same left and right edges. */
+/** Vertically stacked plots on one time axis. The plots and the axis have the same left and right edges. */
 export interface Chart {
   readonly plots: readonly Plot[];
   readonly axis: TimeAxis;
-  /** A line through all plots. It is interrupted where it would cross a box that it `avoids`. */
+  /** A vertical line through all plots, interrupted where it would cross a box in `avoids`. */
   readonly cursor?: Stroke & { readonly at: SimTime; readonly avoids?: readonly Rect[] };
 }
 
@@ -17,33 +17,33 @@ export interface Chart {
 export interface TimeAxis {
   readonly box: Rect;
   readonly window: TimeWindow;
-  /** The least distance between two labels. */
+  /** The minimum distance between two tick labels, in pixels. */
   readonly tickPx?: number;
-  /** The labels read another clock, which runs `speedup` times as fast as the run's. */
+  /** If set, the tick labels show another clock, which runs `speedup` times as fast as the run's. */
   readonly clock?: { readonly name: string; readonly speedup: number };
-  /** The axis is a track with the cursor as its knob, and is filled up to this moment. */
+  /** If set, the axis is drawn as a slider track filled up to this time, with the cursor as its knob. */
   readonly filledTo?: SimTime;
-  /** A button covers so much of the right end of the track. */
+  /** How many pixels at the right end of the track are covered by a button. */
   readonly coveredPx?: number;
 }
 
 export interface Plot extends ValueAxis {
-  /** From back to front. */
+  /** The plot's layers, from back to front. */
   readonly layers: readonly PlotLayer[];
-  /** The plot lies on a panel, which cuts off what reaches beyond it. */
+  /** True if the plot is drawn on a panel, which clips whatever extends beyond it. */
   readonly hasPanel?: boolean;
-  /** Titles, keys and figures. They are placed in pixels, and are not cut off. */
+  /** Titles, legends and numbers drawn over the plot. They are positioned in pixels, and are not clipped. */
   readonly notes?: readonly Shape[];
 }
 
-/** A scale, spread over the height of a box. The labels stand left of the box. */
+/** A value scale, spread over the height of a box. The tick labels are drawn left of the box. */
 export interface ValueAxis {
   readonly box: Rect;
   readonly scale: Scale;
-  /** The part of the box that the scale leaves free. */
+  /** Pixels at the top and bottom of the box that the scale leaves free. */
   readonly padding?: { readonly top: number; readonly bottom: number };
   readonly grid?: {
-    /** About the least distance between two lines. */
+    /** The approximate minimum distance between two grid lines, in pixels. */
     readonly tickPx: number;
     readonly label: (value: number) => string;
     readonly halo?: string;
@@ -53,39 +53,39 @@ export interface ValueAxis {
 export interface Sample {
   readonly at: SimTime;
   readonly value: number;
-  /** It only shapes a line, and is no measurement. */
+  /** Set if the point only shapes a line, and is not a measurement. */
   readonly isCorner?: true;
 }
 
 export type PlotLayer = Line | Curve | Area | Band | Dots | Mark | Level | Label;
 
 interface Described {
-  /** The words that pointing at a sample shows. */
+  /** Returns the tooltip text for a sample under the pointer. */
   readonly describe?: (sample: Sample) => string;
 }
 
-/** Joins measurements, and breaks where there were none for long. */
+/** A line through measurements, which breaks where there were none for a long time. */
 interface Line extends Common, Stroke, Described {
   readonly is: 'line';
   readonly samples: readonly Sample[];
-  /** The time that each sample stands for. */
+  /** The duration that each sample covers. */
   readonly bucketUs?: number;
 }
 
-/** A value that exists at every moment, such as a lag. Only NaN interrupts it. */
+/** A line for a value that exists at every moment, such as a lag. Only a NaN sample breaks the line. */
 interface Curve extends Common, Stroke, Described {
   readonly is: 'curve';
   readonly samples: readonly Sample[];
 }
 
-/** Fills between the samples and a value, or between them and other samples. */
+/** A filled area between the samples and `base`, which is a constant or other samples. */
 interface Area extends Common {
   readonly is: 'area';
   readonly samples: readonly Sample[];
   readonly base: number | readonly Sample[];
 }
 
-/** Shades a stretch of time, over the whole height of the plot. */
+/** A shaded time range, over the whole height of the plot. */
 interface Band extends Common {
   readonly is: 'band';
   readonly from: SimTime;
@@ -114,7 +114,7 @@ interface Level extends Common, Stroke {
 interface Label extends Common, Lettering {
   readonly is: 'label';
   readonly sample: Sample;
-  /** From the sample, in pixels. */
+  /** The label's offset from its sample, in pixels. */
   readonly offset: Point;
   readonly words: string;
 }

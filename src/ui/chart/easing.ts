@@ -1,11 +1,14 @@
-/** Returns a value that follows `target` smoothly. The name tells the values of one picture apart. */
+/** Returns a value that follows `target` smoothly. `name` identifies the value among those of one chart. */
 export type Ease = (name: string, target: number, halfLifeMs?: number) => number;
 
-/** Remembers values between pictures, so that a scale does not jump. */
+/** Remembers eased values between animation frames, so that a scale does not jump. */
 export class Easing {
   private readonly values = new Map<string, number>();
 
-  /** For the next picture. `elapsedMs` is the viewer's time since the last one; null takes every target at once. */
+  /**
+   * Returns the easing function for the next animation frame. `elapsedMs` is the real time since the last frame; null jumps to every target
+   * at once.
+   */
   after(elapsedMs: number | null): Ease {
     return (name, target, halfLifeMs = 110) => {
       const before = this.values.get(name) ?? target;

@@ -4,12 +4,12 @@ import type { SimTime } from '../../model/time.ts';
 import type { Sample } from './chart.ts';
 import { samplesOf } from './samples.ts';
 
-/** A steady rise is a bend on a logarithmic scale. */
+/** The number of segments that draw a steadily rising lag, which is a curve on a logarithmic scale. */
 const RISE_STEPS = 16;
-/** A peak this many times the lag after it is no ordinary tooth of the sawtooth. */
+/** A lag peak more than this many times the lag after it is drawn with a vertical drop, unlike the ordinary sawtooth. */
 const LARGE_DROP = 1.5;
 
-/** The peaks up to `end`, and then the age of the newest checkpoint, so that the curve ends at the lag of that moment. */
+/** Returns the lag curve up to `end`: the peaks, and then the age of the newest checkpoint, so that the curve ends at the lag at `end`. */
 export function lagsUntil({ points, checkpoint }: LagCurve, end: SimTime): Sample[] {
   const peaks = withDrops(samplesOf(points.filter(({ at }) => at <= end)));
   if (checkpoint === null) return peaks;
@@ -26,7 +26,10 @@ function medianStepUs(peaks: readonly Sample[]): number {
   return steps.sort((a, b) => a - b)[(steps.length - 1) >> 1] ?? Infinity;
 }
 
-/** A checkpoint catches up in an instant. A slope down to the next peak would show a lag that was already gone. */
+/**
+ * Adds a vertical drop after each large lag peak. A checkpoint catches up in an instant, so a slope down to the next peak would show a lag
+ * that was already gone.
+ */
 function withDrops(samples: readonly Sample[]): Sample[] {
   const stepUs = medianStepUs(samples);
   return samples.flatMap((peak, i): Sample | Sample[] => {
@@ -37,7 +40,7 @@ function withDrops(samples: readonly Sample[]): Sample[] {
   });
 }
 
-/** The part of a curve from a moment on, where it begins on the line between its neighbours. */
+/** Returns the part of a curve after `from`, starting with a point interpolated at `from`. */
 export function cutAt(from: SimTime, samples: readonly Sample[]): Sample[] {
   const rest = samples.filter(({ at }) => at > from);
   const [a, b] = [samples.findLast(({ at }) => at <= from), rest[0]];

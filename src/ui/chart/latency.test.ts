@@ -8,7 +8,7 @@ function plotOf(parts: Partial<Latencies>) {
   const usual = { journal: journalWith(), outcome: outcomeWith(), now: 4 * S, medianUs: 10 * MS };
   return { layers: latencyLayers({ ...usual, dotRadius: 2, twin: null, ...parts }, COLOURS) };
 }
-/** The start, the middle and the end of each climb. */
+/** Returns the start, middle and end of each waiting write's rising curve. */
 const climbsOf = (parts: Partial<Latencies>) =>
   layersOf(plotOf(parts), 'curve').map(({ samples }) => inMs(samples.filter((_, i) => i % 8 === 0)));
 

@@ -10,7 +10,7 @@ import { describeAs } from './readout.ts';
 import { samplesOf } from './samples.ts';
 import { gapLayers, waitingSince } from './silence.ts';
 
-/** The line of the slowest writes rises this many times only from where the slow write began. */
+/** When the line of the slowest writes jumps by more than this factor, the rise is drawn from the time at which the slow write began. */
 const LEAP = 5;
 const CLIMBS_MAX = 40;
 const CLIMB_STEPS = 16;
@@ -20,29 +20,29 @@ export interface Latencies {
   readonly journal: JournalWindow;
   readonly outcome: Outcome;
   readonly now: SimTime;
-  /** The usual latency, from which a waiting write climbs; null without any write. */
+  /** The median latency, at which a waiting write's rising curve starts; null if there are no writes. */
   readonly medianUs: number | null;
   readonly dotRadius: number;
-  /** In place of grey, where grey stands for a baseline. */
+  /** Replaces the grey of the dots, for charts in which grey means a baseline. */
   readonly dotColour?: string;
-  /** Besides failed writes, those that were aborted or are under way stand out. */
+  /** If true, aborted and pending writes are highlighted as well as failed ones. */
   readonly showsOutcomes?: boolean;
   /** The run to compare with, and writes that were made in both. */
   readonly twin: { readonly journal: JournalWindow; readonly pairs: readonly Twins[] } | null;
 }
 
-/** How a run to compare with is drawn. It is wide, so that it still shows under a line that is the same. */
+/** Returns the line style of a comparison run. The line is wide, so that it stays visible under an identical line. */
 export function twinStyle(colours: Palette) {
   return { colour: colours.ink3, width: 4, dashes: [6, 4], opacity: 0.5, data: { 'data-curve': 'former' } };
 }
 
 /**
- * What every chart of a journal's writes shows, in µs: a dot for each write where it ended, a line through the slowest, and what
- * has not ended: a shade for each gap in service, and a rising line for each write that waits.
+ * Returns the layers common to all write latency charts, in µs: a dot where each write ended, a line through the slowest writes, a shade
+ * for each gap in service, and a rising line for each waiting write.
  */
 export function latencyLayers(latencies: Latencies, colours: Palette): PlotLayer[] {
   const { journal, outcome, now, twin } = latencies;
-  // A slope from the point before would seem to begin at whatever was done then.
+  // Start a jump where the slow write began: a slope from the previous point would suggest that something done then was the cause.
   const slowest = samplesOf(journal.slowest).flatMap((sample, i, all): Sample | Sample[] => {
     const [before = sample, begins] = [all[i - 1], sample.at - sample.value];
     return sample.value > LEAP * before.value && begins > before.at
@@ -88,7 +88,7 @@ function dotLayers(
   }));
 }
 
-/** The other run's slowest writes as dashes, and its write of each pair as a hollow dot. */
+/** Draws the comparison run: its slowest writes as a dashed line, and its write of each pair as a hollow dot. */
 function twinLayers({ slowest }: JournalWindow, pairs: readonly Twins[], colours: Palette): PlotLayer[] {
   const pairLayers = ({ at, withUs, withoutUs }: Twins): PlotLayer[] => {
     const own = { at, value: withUs };
@@ -110,7 +110,7 @@ function twinLayers({ slowest }: JournalWindow, pairs: readonly Twins[], colours
   ];
 }
 
-/** A write that waits climbs with its age. */
+/** Draws each write that waits long as a curve that rises with the write's age. */
 function climbLayers({ journal, now, medianUs }: Latencies, colours: Palette): PlotLayer[] {
   const longUs = Math.max(journal.waitsUs, 5 * (medianUs ?? 0));
   const waited = journal.writes.filter((write) => latencyOf(write, journal.to) > longUs);
@@ -123,7 +123,7 @@ function climbLayers({ journal, now, medianUs }: Latencies, colours: Palette): P
   });
 }
 
-/** The journal's sample may lack the oldest write that waits, and the outcome never does. */
+/** Draws the oldest waiting write. It is taken from the outcome, because the journal's sample of writes may lack it. */
 function oldestLayers({ outcome, now, medianUs }: Latencies, colours: Palette): PlotLayer[] {
   const since = waitingSince(outcome);
   if (since === null || since >= now) return [];
@@ -133,7 +133,7 @@ function oldestLayers({ outcome, now, medianUs }: Latencies, colours: Palette): 
   ];
 }
 
-/** In equal steps on a logarithmic scale, which is the one in use while a write waits. */
+/** Returns a waiting write's rising curve, in equal steps on the logarithmic scale that is in use while a write waits. */
 function climbTo(end: Sample, medianUs: number | null): Sample[] {
   const lowest = Math.max(1, Math.min(end.value, medianUs ?? 1_000));
   return Array.from({ length: CLIMB_STEPS + 1 }, (_, i) => {
@@ -142,7 +142,7 @@ function climbTo(end: Sample, medianUs: number | null): Sample[] {
   });
 }
 
-/** Where a write's dot stands. */
+/** Returns the position of a write's dot: its end time and its latency. */
 export function endOf(write: WriteRow, now: SimTime): Sample {
   const value = latencyOf(write, now);
   return { at: write.at + value, value };

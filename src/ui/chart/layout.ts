@@ -6,10 +6,10 @@ import type { Shape } from './shapes.ts';
 import { knobShape, labelShapes, trackShapes } from './time-axis.ts';
 import { xOf } from './time-scale.ts';
 
-/** The distance that the cursor keeps from what it avoids. */
+/** The gap between the cursor line and a box that it avoids, in pixels. */
 const CLEAR_PX = 3;
 
-/** The chart in pixels, from back to front. */
+/** Lays a chart out as shapes in pixels, from back to front. */
 export function shapesOf({ plots, axis, cursor }: Chart, colours: Palette): Shape[] {
   const { box, filledTo } = axis;
   const x = cursor === undefined ? -Infinity : xOf(axis, cursor.at);
@@ -41,7 +41,7 @@ function cursorShapes(
   const starts = [top, ...crossed.map(({ y, h }) => Math.max(top, y + h + CLEAR_PX))];
   return starts.flatMap((from, i) => {
     const to = Math.min(bottom, (crossed[i]?.y ?? Infinity) - CLEAR_PX);
-    // A stub above a title would look like an accent on a letter.
+    // Drop very short pieces of the cursor: a stub above a title would look like an accent on a letter.
     return to - from > 2 * CLEAR_PX ? [vertical(x, from, to, stroke)] : [];
   });
 }

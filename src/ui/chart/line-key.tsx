@@ -1,6 +1,6 @@
 import type { Stroke } from '../base/pen.ts';
 
-/** A piece of a line, for a legend. */
+/** A short sample of a line's style, for a legend. */
 export function LineKey({ stroke: { colour, width, dashes }, length }: { stroke: Stroke; length: number }) {
   return (
     <svg aria-hidden="true" width={length} height={6}>

@@ -3,7 +3,7 @@ import { dot, faded, stroke, trace, write } from '../base/pen.ts';
 import type { Pen } from '../base/pen.ts';
 import type { Shape } from './shapes.ts';
 
-/** Draws on a canvas, for a chart that moves with every frame. */
+/** Draws shapes on a canvas, for a chart that moves with every frame. */
 export function paintShapes(pen: Pen, shapes: readonly Shape[]): void {
   for (const shape of shapes) {
     if (shape.opacity === undefined) paintShape(pen, shape);

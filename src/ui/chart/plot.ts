@@ -26,11 +26,11 @@ function gridOf(plot: Plot, colours: Palette): { labels: Shape[]; lines: Shape[]
   const ticks = scale.ticks(box.h / tickPx).map((value) => ({ words: label(value), y: yOf(plot, value) }));
   const lettering = { ...halo, colour: colours.ink2, size: 12, align: 'right' } as const;
   return {
-    // A label across a panel's top edge looks cut off.
+    // Keep labels below the panel's top edge: a label across the edge looks cut off.
     labels: ticks.map(({ words, y }) =>
       text(words, box.x - 7, hasPanel ? Math.max(y, box.y + 5) : y, lettering),
     ),
-    // A panel's edge is a line already.
+    // No grid line at the panel's top edge, which is a line already.
     lines: ticks
       .filter(({ y }) => !hasPanel || y > box.y)
       .map(({ y }) => horizontal(box.x, box.x + box.w, y, { colour: colours.hairline })),
@@ -69,7 +69,7 @@ function layerShapes(layer: PlotLayer, plot: Plot, axis: TimeAxis): Shape | Shap
   }
 }
 
-/** Forth along the samples, and back along the base. */
+/** Returns an area's outline: forward along the samples, and back along the base. */
 function outlineOf(samples: readonly Sample[], base: number | readonly Sample[]): Sample[] {
   if (typeof base !== 'number') return [...samples, ...base.toReversed()];
   const ends = [...samples.slice(-1), ...samples.slice(0, 1)];

@@ -4,7 +4,7 @@ import type { PlotLayer, Sample } from './chart.ts';
 import { readoutAt } from './readout.ts';
 import { linearScale } from './scales.ts';
 
-/** A moment is its x, and a value stands that far above y = 100. */
+/** The test plot's box: a time equals its x, and a value is drawn that many pixels above y = 100. */
 const BOX = rect(0, 0, 100, 100);
 
 function readAt(x: number, y: number, ...layers: PlotLayer[]) {

@@ -8,7 +8,7 @@ import { yOf } from './plot.ts';
 import { runsOf } from './samples.ts';
 import { xOf } from './time-scale.ts';
 
-/** A measured value, and where it is drawn. */
+/** The tooltip text of a measurement, and the point at which the measurement is drawn. */
 export interface Readout extends Point {
   readonly words: string;
 }
@@ -57,7 +57,7 @@ function distanceBetween(a: Point, b: Point): number {
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
-/** A `describe` for a line that is named `name`, with the moment of the sample below its value. */
+/** Returns a tooltip formatter for the line called `name`: a sample's value, with its time below. */
 export function describeAs(name: string, format: (value: number) => string = formatDuration) {
   return ({ at, value }: Sample) =>
     `${say.range.reading(name, format(value))}\n${say.latency.at(formatMoment(at))}`;

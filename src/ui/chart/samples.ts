@@ -4,7 +4,7 @@ import type { Sample } from './chart.ts';
 /** A line breaks where nothing was measured for this long. */
 export const BREAK_US = 1_000_000;
 
-/** The unbroken runs of a line. The time that a sample stands for, `bucketUs`, is no silence. */
+/** Splits samples into the unbroken segments of a line. The duration that a sample covers, `bucketUs`, does not count as a gap. */
 export function runsOf(samples: readonly Sample[], bucketUs = 0): Sample[][] {
   const runs: Sample[][] = [];
   let last: Sample | null = null;
@@ -20,7 +20,7 @@ export function runsOf(samples: readonly Sample[], bucketUs = 0): Sample[][] {
   return runs;
 }
 
-/** Adds the corners of a value that holds from each sample until the next. */
+/** Turns samples into a step line, in which each value holds until the next sample. */
 export function stepped(samples: readonly Sample[]): Sample[] {
   return samples.flatMap((sample, i) => {
     const before = samples[i - 1];

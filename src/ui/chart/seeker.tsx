@@ -8,52 +8,52 @@ import type { TimeWindow } from '../state/chart-window.ts';
 import { draggedRange, steppedRange } from './select.ts';
 import { momentAt } from './time-scale.ts';
 
-/** A pointer that moves less than this has clicked. */
+/** A press that moves fewer pixels than this is a click, not a drag. */
 const DRAG_PX = 4;
 
-/** Lets a drag select a range. Only a drag that begins on the `track` still seeks. */
+/** Options that make a drag select a time range. Only a drag that begins on the `track` still seeks. */
 interface Selecting {
   readonly track: Rect;
   readonly selected: TimeRange | null;
-  /** Null ends a drag. */
+  /** Called with the range being dragged, and with null when the drag ends. */
   readonly onDrag: (range: TimeRange | null) => void;
   readonly onSelect: (range: TimeRange | null) => void;
 }
 
-/** What a pointer that is down has done so far. */
+/** The state of a pointer press in progress. */
 interface Press {
-  /** A seek can move the window. A drag stays in the one where it began, or it would run away. */
+  /** The time window when the press began. A drag keeps using it, because a seek can move the window and the drag would run away. */
   readonly window: TimeWindow;
   readonly startX: number;
   readonly selects: boolean;
-  /** What releasing it does. Null once it is a drag. */
+  /** Called when the pointer is released; null once the press has become a drag. */
   click: (() => void) | null;
   dragged: TimeRange | null;
 }
 
 interface SeekerProps {
-  /** As wide as the time axis. */
+  /** The area that takes pointer input, as wide as the time axis. */
   readonly box: Rect;
   readonly label: string;
   readonly valueText: string;
   readonly at: SimTime;
-  /** What the keys can reach, and how far an arrow key moves. */
+  /** The time range that the keyboard can reach. An arrow key moves by `stepUs`. */
   readonly range: TimeWindow;
   readonly stepUs: number;
-  /** A click leaves the focus where it is, so that the page's shortcuts go on working. */
+  /** If true, a click does not move the focus, so that the page's shortcuts keep working. */
   readonly leavesFocus?: boolean;
-  /** A drag begins. Returns the window that is shown, if that is not the whole range. */
+  /** Called when a drag begins. Returns the time window that is shown, if that is not the whole range. */
   readonly onGrab?: () => TimeWindow;
   readonly onSeek: (at: SimTime) => void;
   readonly onRelease?: () => void;
   readonly selecting?: Selecting;
-  /** What a click does in place of its seek, at a point in the coordinates of `box`; undefined where nothing is there. */
+  /** Returns the handler that replaces the seek for a click at a point, in the coordinates of `box`; undefined if nothing is there. */
   readonly pickAt?: ((point: Point, isTouch: boolean) => (() => void) | undefined) | undefined;
-  /** Where the mouse is. The keyboard points at the playhead, and null at nothing. */
+  /** Called with the mouse position, with 'playhead' on keyboard focus, and with null when nothing is pointed at. */
   readonly onPoint?: (point: Point | 'playhead' | null) => void;
 }
 
-/** Lies unseen over a chart, so that mouse, finger and keys all move its cursor, and can select a range. */
+/** An invisible layer over a chart, through which mouse, touch and keyboard move the chart's cursor and select a range. */
 export function Seeker(props: SeekerProps) {
   const { box, label, valueText, at, range, stepUs, leavesFocus = false } = props;
   const { onGrab, onSeek, onRelease, pickAt, onPoint, selecting } = props;

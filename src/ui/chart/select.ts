@@ -3,12 +3,12 @@ import type { TimeRange } from '../../model/range.ts';
 import type { SimTime } from '../../model/time.ts';
 import { clamp } from '../base/geometry.ts';
 
-/** Rounding may move an end of a dragged range by up to half as many pixels. */
+/** Rounding may move an end of a dragged range by up to half this many pixels. */
 const ROUNDING_PX = 3;
 
 /**
- * The range that a drag between two moments selects, up to the playhead at most. Its ends are rounded to a power of ten, so that they can
- * be printed exactly. Null if too little is left.
+ * Returns the range selected by a drag between two times, ending at the playhead at the latest. The ends are rounded to a multiple of a
+ * power of ten, so that they print exactly. Null if the range is too short.
  */
 export function draggedRange(
   ends: readonly [SimTime, SimTime],
@@ -20,7 +20,10 @@ export function draggedRange(
   return atLeastMinimal(round(Math.min(...ends)), round(Math.max(...ends)));
 }
 
-/** The range after Shift and an arrow key, which move its start. It ends at the playhead, and any other range is replaced. */
+/**
+ * Returns the selected range after Shift and an arrow key have moved its start. The range ends at the playhead; a range that ends elsewhere
+ * is replaced.
+ */
 export function steppedRange(range: TimeRange | null, byUs: number, playhead: SimTime): TimeRange | null {
   const to = wholeMs(playhead);
   return atLeastMinimal(Math.max(0, wholeMs((range?.to === to ? range.from : to) + byUs)), to);

@@ -5,7 +5,7 @@ import type { Palette } from '../theme/palette.ts';
 
 const AGE_DASHES = [[], [4, 3], [1, 3], [8, 3, 1, 3]];
 
-/** The curves that can be added to the latency plot, and to the lag plot. The chart always has the others. */
+/** The optional curves of the latency plot and the lag plot. All other curves are always shown. */
 const ADDED = {
   'write-p50': { plot: 'latency', colour: 's1', dashes: [] },
   'write-p99': { plot: 'latency', colour: 's2', dashes: [] },
@@ -24,7 +24,10 @@ export interface AddedCurve {
   readonly stroke: Stroke;
 }
 
-/** Every curve that a run offers. Each materialized view has its age: one colour for a view, one dash for a cluster. */
+/**
+ * Returns every optional curve of a run. Each materialized view adds a curve of its age, with one colour per view and one dash pattern per
+ * cluster.
+ */
 export function curvesOnOffer(series: SeriesWindow | null, colours: Palette): AddedCurve[] {
   const fixed = (Object.keys(ADDED) as (keyof typeof ADDED)[]).map((id): AddedCurve => {
     const { plot, colour, dashes } = ADDED[id];

@@ -2,7 +2,7 @@ import { must } from '../../base/assert.ts';
 import type { LineId, SeriesWindow } from '../../model/series.ts';
 import type { Sample } from './chart.ts';
 
-/** The buckets in which something was measured, each at its middle. */
+/** Returns a sample for each bucket of a series that has a measurement, at the middle of the bucket. */
 export function measuredIn({ t, values, bucketUs }: SeriesWindow, id: LineId): Sample[] {
   const samples = Array.from(values[id] ?? [], (value, i) => ({
     at: must(t[i], 'the start of a bucket') + bucketUs / 2,
@@ -10,7 +10,7 @@ export function measuredIn({ t, values, bucketUs }: SeriesWindow, id: LineId): S
   }));
   const measured = samples.filter(({ value }) => value > 0);
   if (id !== 'oldest-waiting') return measured;
-  // An age only rises. Where it falls another write is the oldest, and NaN begins a line of its own.
+  // A write's age only rises. When the value falls, another write is the oldest, so a NaN starts a new line.
   return measured.flatMap((sample, i) =>
     sample.value < (measured[i - 1]?.value ?? 0) ? [{ ...sample, value: Number.NaN }, sample] : [sample],
   );

@@ -11,7 +11,7 @@ import { AXIS, COLOURS, LOWER, placesOf, recordingBrush, S, textsOf, UPPER } fro
 import { knobShape, labelShapes, trackShapes } from './time-axis.ts';
 import { momentAt } from './time-scale.ts';
 
-/** The value 0 stands at y = 250, and 2 at y = 50. */
+/** The test plot: the value 0 is at y = 250, and 2 at y = 50. */
 const PLOT: Plot = { box: UPPER, scale: linearScale(2), layers: [] };
 const cornersOf = (shapes: readonly Shape[]) =>
   shapes.flatMap((shape) => ('points' in shape ? shape.points.map(({ x, y }) => `${x},${y}`).join(' ') : []));

@@ -1,13 +1,13 @@
 import type { Point, Rect } from '../base/geometry.ts';
 import type { Lettering, Stroke } from '../base/pen.ts';
 
-/** A chart in pixels: all that a canvas or an SVG has to know how to draw. */
+/** A drawing primitive in pixels. A chart is laid out as these, so they are all that a canvas or SVG renderer must draw. */
 export type Shape = Polyline | Polygon | Circles | Text | Panel;
 
 export interface Common {
   readonly colour: string;
   readonly opacity?: number;
-  /** In SVG: attributes, and a tooltip. */
+  /** The shape's `data-*` attributes. Like the tooltip in `title`, they are used only in SVG. */
   readonly data?: Readonly<Record<`data-${string}`, string>>;
   readonly title?: string;
 }
@@ -29,7 +29,7 @@ interface Circles extends Common {
   readonly outline?: string;
 }
 
-/** `y` is the middle of the line. */
+/** One line of text, with `y` at its vertical middle. */
 export interface Text extends Common, Lettering, Point {
   readonly is: 'text';
   readonly words: string;

@@ -7,14 +7,14 @@ import { isLockWait } from '../../model/outcome.ts';
 
 export const GAP_OPACITY = 0.16;
 
-/** A time in which some keys had no service. */
+/** A period in which some keys had no service. */
 export interface Silence {
   readonly from: SimTime;
   readonly to: SimTime;
   readonly state: 'open' | 'over';
 }
 
-/** Gaps that overlap in time as one, so that the shade does not darken with the number of Regions. An open one lasts until `now`. */
+/** Merges gaps in service that overlap in time, so that the shade does not darken with the number of Regions. An open gap lasts until `now`. */
 export function silencesOf(gaps: readonly Gap[], now: SimTime): Silence[] {
   const joined: Silence[] = [];
   for (const { fromMs, untilMs } of gaps.toSorted((a, b) => a.fromMs - b.fromMs)) {
@@ -43,7 +43,10 @@ export function gapLayers({ service }: Outcome, now: SimTime, colour: string): P
   }));
 }
 
-/** When the oldest write that is kept waiting began. Null if none is: a write that is merely on its way opens no gap. */
+/**
+ * Returns the start time of the oldest write that is kept waiting, or null if there is none. A write that is merely in flight opens no gap,
+ * and does not count.
+ */
 export function waitingSince({ atMs, service: { oldestWaitingMs, gaps } }: Outcome): SimTime | null {
   const isKeptWaiting = gaps.some(
     ({ untilMs, cause }) => untilMs === null && (cause === 'silence' || cause === 'wait'),

@@ -42,7 +42,7 @@ test('a range is a band between two marks, and one that is being dragged replace
 test('a figure stands right of the playhead above its meaning, and left of it near the edge', () => {
   const notesAt = (now: number, colour: string, isCompact = false) =>
     figureNotes(contextWith({ now, layout: { isCompact } }), AXIS, 100, '12', 'failed', colour);
-  // The figure is 23 px wide, and may reach 4 px beyond the axis.
+  // The number is 23 px wide, and may extend 4 px beyond the axis.
   expect(notesAt(4.72 * S, 'ink')).toMatchObject([
     { words: '12', x: 480, y: 100, align: 'left', colour: 'ink' },
     { words: 'failed', x: 480, y: 118, colour: 'ink2' },

@@ -16,16 +16,16 @@ import type { Shape, Text } from './shapes.ts';
 export const MS = 1_000;
 export const S = 1_000_000;
 
-/** A second is 100 px wide, so the moment 2.5 s stands at x = 250. */
+/** The test time axis: a second is 100 px wide, and 2.5 s is at x = 250. */
 export const AXIS: TimeAxis = { box: rect(100, 260, 400, 20), window: { from: S, to: 5 * S } };
 export const UPPER = rect(100, 50, 400, 200);
 export const LOWER = rect(100, 300, 400, 200);
 
-/** Each colour is its own name. */
+/** A test palette in which each colour's value is its own name. */
 export const COLOURS = new Proxy({} as Palette, { get: (_, name) => name });
 export const NO_EASING: Ease = (_, target) => target;
 
-/** A value of which a test gives only the parts that matter to it. */
+/** A deep partial of `T`, so that a test gives only the fields that matter. */
 export type Sketch<T> = T extends string | number | Float64Array | ReadonlySet<unknown>
   ? T
   : T extends object
@@ -36,7 +36,10 @@ export function sketch<T>(parts: NoInfer<Sketch<T>>): T {
   return parts as T;
 }
 
-/** A paused desktop page at 4 s, with the latency in `UPPER` and the lag in `LOWER`. Letters are 0.55 em wide. */
+/**
+ * Returns the paint context of a paused desktop page at 4 s, with the latency plot in `UPPER` and the lag plot in `LOWER`. Letters are 0.55
+ * em wide.
+ */
 export function contextWith({ state, layout, frame, narrative, ...rest }: Sketch<PaintContext> = {}) {
   return sketch<PaintContext>({
     ...{ colours: COLOURS, unit: 1, now: 4 * S, changefeed: 'cf-1', isMarked: true, parts: [] },
@@ -52,7 +55,7 @@ export function contextWith({ state, layout, frame, narrative, ...rest }: Sketch
   });
 }
 
-/** The journal at 4 s, with a median of 3 ms. */
+/** Returns a test journal at 4 s, with a median write latency of 3 ms. */
 export function journalWith(parts: Sketch<JournalWindow> = {}): JournalWindow {
   return sketch({
     ...{ to: 4 * S, waitsUs: 50 * MS, keptFrom: 0, figures: { writeP50Ms: 3, failedWrites: 0 } },
@@ -61,7 +64,7 @@ export function journalWith(parts: Sketch<JournalWindow> = {}): JournalWindow {
   });
 }
 
-/** A write that still waits has no `tookMs`. */
+/** Returns a test write; a null `tookMs` makes one that is still waiting. */
 export function writeAt(atMs: number, tookMs: number | null, key = 'a'): WriteRow {
   const end =
     tookMs === null
@@ -76,7 +79,7 @@ export function waitingFor(ms: number) {
   return outcomeWith({ atMs: 4_000 }, sketch({ oldestWaitingMs: ms, gaps }));
 }
 
-/** Buckets of a second, from 0 on. */
+/** Returns a test series with one-second buckets, starting at 0. */
 export function seriesOf(columns: Record<string, readonly number[]>): SeriesWindow {
   const entries = Object.entries(columns).map(([id, values]) => [id, Float64Array.from(values)] as const);
   const length = Math.max(...entries.map(([, values]) => values.length));
@@ -84,7 +87,7 @@ export function seriesOf(columns: Record<string, readonly number[]>): SeriesWind
   return sketch({ bucketUs: S, t, values: Object.fromEntries(entries) });
 }
 
-/** From pairs of a moment and a duration, both in milliseconds. */
+/** Builds lag points from pairs of a time and a duration, both in milliseconds. */
 export function pointsOf(...pairs: readonly (readonly [number, number])[]) {
   return pairs.map(([at, ms]) => ({ at: at * MS, us: ms * MS }));
 }
@@ -98,7 +101,7 @@ export function layersOf<Kind extends PlotLayer['is']>({ layers }: Pick<Plot, 'l
   return layers.filter((layer): layer is PlotLayer & { is: Kind } => layer.is === kind);
 }
 
-/** Where each text stands, by its words. */
+/** Returns the position of each text shape, keyed by its text. */
 export function placesOf(shapes: readonly Shape[] = []): Record<string, [number, number]> {
   return Object.fromEntries(textsOf(shapes).map(({ words, x, y }) => [words, [tenth(x), tenth(y)]]));
 }
@@ -107,12 +110,12 @@ export function textsOf(shapes: readonly Shape[] = []): Text[] {
   return shapes.filter((shape) => shape.is === 'text');
 }
 
-/** The first line of what pointing at a layer's first sample shows. */
+/** Returns the first line of the tooltip for a layer's first sample. */
 export function readingOf({ samples, describe }: PlotLayer & { is: 'line' | 'curve' }): string | undefined {
   return describe?.(must(samples[0], 'a sample')).split('\n')[0];
 }
 
-/** A canvas that notes each call, with the opacity at that time. */
+/** Returns a fake canvas context that records each call, with the opacity at that time. */
 export function recordingBrush() {
   const calls: { name: string; args: unknown[]; alpha: number }[] = [];
   const ctx = new Proxy({ globalAlpha: 1 } as Brush, {

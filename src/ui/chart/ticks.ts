@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TimeWindow } from '../state/chart-window.ts';
 
 const DAY_S = 86_400;
-/** Above ten seconds, the steps that read well are those of a clock. */
+/** Tick steps above ten seconds, in seconds: round numbers of seconds, minutes and hours. */
 const CLOCK_STEPS_S = [15, 30, 60, 120, 300, 600, 900, 1_800, 3_600, 7_200, 10_800, 21_600, 43_200];
 
 /** The smallest of `steps` times a power of ten that is at least `value`. */
@@ -12,7 +12,7 @@ export function roundUp(value: number, steps: readonly number[] = [1, 2, 5]): nu
   return (steps.find((step) => step * power >= value) ?? 10) * power;
 }
 
-/** Round moments in a window, its ends included. They cut it into at most `count` steps. */
+/** Returns round times within a window, ends included, which divide the window into at most `count` steps. */
 export function timeTicks({ from, to }: TimeWindow, count: number): SimTime[] {
   const step = timeStep(Math.max(1, (to - from) / Math.max(1, count)));
   const first = Math.ceil(from / step);
@@ -25,13 +25,13 @@ function timeStep(leastUs: number): number {
   return US_PER_S * (CLOCK_STEPS_S.find((step) => step >= leastS) ?? DAY_S * Math.ceil(leastS / DAY_S));
 }
 
-/** Multiples of a round step from 0 to `top`. They cut it into at most `count` steps. */
+/** Returns multiples of a round step from 0 to `top`, which divide that range into at most `count` steps. */
 export function linearTicks(top: number, count: number): number[] {
   const step = roundUp(top / Math.max(1, count));
   return Array.from({ length: Math.floor(top / step) + 1 }, (_, i) => i * step);
 }
 
-/** The same without a tick close to `top`, where its label would reach beyond the plot. */
+/** Like `linearTicks`, but without a tick close to `top`, whose label would extend beyond the plot. */
 export function innerTicks(top: number, count: number): number[] {
   const step = roundUp(top / Math.max(1, count));
   return Array.from({ length: Math.ceil(top / step - 0.2) }, (_, i) => i * step);

@@ -10,9 +10,9 @@ import { timeTicks } from './ticks.ts';
 import { xOf } from './time-scale.ts';
 
 const TICK_PX = 80;
-/** Half the width of a label. */
+/** Half the width of a tick label, in pixels. */
 const LABEL_PX = 18;
-/** A label this close to a track's knob makes way for it. */
+/** A tick label within this many pixels of the track's knob is hidden. */
 const KNOB_PX = 24;
 
 export interface Tick {
@@ -20,7 +20,7 @@ export interface Tick {
   readonly words: string;
 }
 
-/** The place and the label of each round moment. */
+/** Returns the x position and label of each tick on a time axis. */
 export function ticksOn(axis: TimeAxis): Tick[] {
   const { box, window, clock, tickPx = TICK_PX } = axis;
   const speedup = clock?.speedup ?? 1;
@@ -30,7 +30,7 @@ export function ticksOn(axis: TimeAxis): Tick[] {
   }));
 }
 
-/** Labels below a plot, after the name of their clock if it has one. */
+/** Returns the tick labels below a plot, preceded by the name of the axis's clock if it has one. */
 export function labelShapes(axis: TimeAxis, colours: Palette): Shape[] {
   const { box, clock } = axis;
   const y = box.y + box.h / 2 + 1;
@@ -45,7 +45,7 @@ export function labelShapes(axis: TimeAxis, colours: Palette): Shape[] {
   return [text(clock.name, box.x, y, { ...lettering, weight: 600 }), ...clear.flatMap(shapesOf)];
 }
 
-/** A track with the labels on it. */
+/** Returns the time axis drawn as a slider track, with the tick labels on the track. */
 export function trackShapes(axis: TimeAxis, filledTo: SimTime, knobX: number, colours: Palette): Shape[] {
   const { box, coveredPx = 0 } = axis;
   const track = { ...box, y: box.y + box.h * 0.16, h: box.h * 0.68 };

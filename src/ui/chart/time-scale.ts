@@ -5,7 +5,7 @@ import type { TimeAxis } from './chart.ts';
 
 type Span = Pick<TimeAxis, 'box' | 'window'>;
 
-/** Where a moment stands in a window: 0 at its start, 1 at its end. */
+/** Returns a time's relative position in a window: 0 at the start, 1 at the end. */
 export function shareOf({ from, to }: TimeWindow, at: SimTime): number {
   return (at - from) / Math.max(1, to - from);
 }
@@ -14,14 +14,14 @@ export function xOf({ box, window }: Span, at: SimTime): number {
   return box.x + shareOf(window, at) * box.w;
 }
 
-/** The moment at `x`, or the nearer end of the window. */
+/** Returns the time at `x`, clamped to the window. */
 export function momentAt({ box, window: { from, to } }: Span, x: number): SimTime {
   return from + clamp((x - box.x) / Math.max(1, box.w), 0, 1) * (to - from);
 }
 
 /**
- * Where a moment stands, from 0 to 1, on an axis that gives each of `moments` a column of the same width. It is for moments a
- * microsecond apart, which an axis to scale would draw on top of each other. A moment is the left edge of its column.
+ * Returns a time's position, from 0 to 1, on an axis that gives each of `moments` a column of equal width, starting at that moment. This
+ * separates moments a microsecond apart, which an axis to scale would draw on top of each other.
  */
 export function columnShareOf(moments: readonly SimTime[], at: SimTime): number {
   const column = Math.max(

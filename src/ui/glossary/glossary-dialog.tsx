@@ -8,7 +8,7 @@ import { REFERENCES } from './references.ts';
 
 const ALL: readonly Term[] = TERMS;
 
-/** Every term of the field that the page uses, to search and to read through. */
+/** The glossary dialog: a searchable list of every technical term that the page uses. */
 export function GlossaryDialog() {
   const { store } = usePage();
 

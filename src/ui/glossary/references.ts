@@ -1,6 +1,6 @@
 import type { TermId } from '../strings/terms.ts';
 
-/** Where a term comes from, to read on, and its neighbours. */
+/** A glossary term's source for further reading, and its related terms. */
 export interface Reference {
   readonly source: string;
   readonly see: readonly TermId[];

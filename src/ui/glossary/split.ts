@@ -1,7 +1,7 @@
 import { TERMS } from '../strings/terms.ts';
 import type { Term, TermId } from '../strings/terms.ts';
 
-/** A stretch of a sentence; `term` is what it names, null for the words between. */
+/** A fragment of a sentence. `term` is the glossary term that the fragment names, or null for plain text. */
 export interface Piece {
   readonly text: string;
   readonly term: TermId | null;
@@ -18,22 +18,22 @@ const quoted = (names: readonly string[]) =>
     .map((name) => name.replaceAll(/[.*+?^${}()|[\]\\]/g, String.raw`\$&`))
     .join('|');
 const SPOKEN = ALL.filter(({ plain }) => plain !== true);
-/** Phrases that contain a term and mean something else. They are found as a whole, and so passed over. */
+/** Phrases that contain a glossary term but mean something else. They are matched as a whole, and so skipped. */
 const NO_TERMS = ['object store', 'split vote'];
-/** Words in Latin letters stand alone; Chinese has no spaces between them. */
+/** Matches glossary terms: whole words in Latin letters, and anywhere in Chinese, which has no spaces between words. */
 const FIND = new RegExp(
   String.raw`(?<![\w-])(?:${quoted([...SPOKEN.flatMap(({ names }) => names), ...NO_TERMS])})(?![\w-])|${quoted(SPOKEN.flatMap(({ zh = [] }) => zh))}`,
   'giu',
 );
 
-/** The term of a name, in whatever case; null when the glossary has none. */
+/** Returns the glossary term with this name, ignoring case; null if there is none. */
 export function findTerm(name: string): TermId | null {
   return IDS.get(name.toLowerCase()) ?? null;
 }
 
 /**
- * A sentence in pieces, each term at its first place only. `seen` is shared by sentences that stand together, and grows:
- * what was offered once need not be offered again in the next line.
+ * Splits a sentence into plain text and glossary terms, marking only the first occurrence of each term. Terms are added to `seen`, which
+ * neighbouring sentences share so that a term is not linked again in the next line.
  */
 export function splitTerms(text: string, seen: Set<TermId> = new Set()): readonly Piece[] {
   const pieces: Piece[] = [];

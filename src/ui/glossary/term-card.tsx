@@ -7,7 +7,7 @@ import type { CardPlace } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { REFERENCES } from './references.ts';
 
-/** What a term means, where that is from, and the terms beside it. */
+/** A popup card with a glossary term's meaning, source and related terms. */
 export function TermCard({ first, ...place }: CardPlace & { first: TermId }) {
   return (
     <FloatingCard {...place} label={first} className="w-[340px] max-w-[calc(100vw-16px)] p-[14px]">

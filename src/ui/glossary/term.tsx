@@ -8,7 +8,7 @@ import { late } from '../widgets/late.ts';
 
 const TermCard = late(async () => (await import('./term-card.tsx')).TermCard);
 
-/** A word of the field that says what it means when asked. */
+/** A technical term in a sentence, as a button that opens its glossary card. */
 export const Term = memo(function Term({ id, children }: { id: TermId; children: ReactNode }) {
   const [open, setOpen] = useState(false);
   return (
@@ -24,10 +24,10 @@ export const Term = memo(function Term({ id, children }: { id: TermId; children:
   );
 });
 
-/** A line may break after a button, so what belongs to a term is kept with it. */
+/** Matches the suffix, number or punctuation after a term. It is kept on the term's line, since a line may break after a button. */
 const CLINGING = /^(?:’s| \d+\b)?[.,:;!?)，。；：）]*/;
 
-/** A sentence with its terms to ask about. */
+/** Renders a sentence that is already split into pieces, with each glossary term as a button. */
 export function Said({ pieces }: { pieces: readonly Piece[] }) {
   const clingingAt = (index: number) =>
     (pieces[index - 1]?.term ?? null) !== null && pieces[index]?.term === null

@@ -4,7 +4,7 @@ import type { TermId } from '../strings/terms.ts';
 import type { Piece } from '../narration/markup.ts';
 import { Said } from './term.tsx';
 
-/** A sentence in which each term of the field opens the glossary, once. */
+/** Renders a sentence with highlights, in which the first occurrence of each technical term opens the glossary. */
 export function Termed({ pieces }: { pieces: readonly Piece[] }) {
   const seen = new Set<TermId>();
   return pieces.map(({ words, marked }, index) =>

@@ -2,15 +2,15 @@ import { must } from '../../base/assert.ts';
 import { SOURCE_H, type Source } from './source.ts';
 import { svgOf } from './svg.ts';
 
-/** How a pane leaves the page as a picture. */
+/** The file format in which a pane is exported as an image. */
 export type PictureFormat = 'png' | 'svg';
 
-/** A picture ends above a story's verbs, or a lesson's buttons. */
+/** The selector of the footer with a story's verbs or a lesson's buttons. An exported image ends above that footer. */
 const FOOT = '.story-foot, .lesson-foot';
 /** The controls that a picture leaves out. Other buttons stay, since many show a state, such as a stalled disk or a rule that is off. */
 const CONTROLS = `${FOOT}, .story-head button:not([data-caption] *), .story-offers, .story-turn, .story-axis, .story-under .btn, .stage-log-button, [data-not-pictured]`;
 
-/** A picture of one pane as it stands, with its fonts: at twice its size as PNG, as shapes and text as SVG. */
+/** Exports one pane as it looks now, with its fonts: as a PNG of twice its size, or as an SVG of shapes and text. */
 export async function exportImage(pane: HTMLElement, format: PictureFormat, source: Source): Promise<Blob> {
   const fonts = await embeddedFonts();
   const height = heightOf(pane);
@@ -50,7 +50,7 @@ export async function drawSvg(ctx: OffscreenCanvasRenderingContext2D, svg: strin
   ctx.drawImage(image, 0, 0);
 }
 
-/** The element of a pane by its name (`data-view`), null when it is not on the page now. */
+/** Returns a pane's element by its name (`data-view`); null if the pane is not on the page. */
 export function paneElement(name: string): HTMLElement | null {
   return document.querySelector<HTMLElement>(`[data-view="${name}"]`);
 }

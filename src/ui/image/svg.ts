@@ -4,7 +4,7 @@ import { SOURCE_H, type Source } from './source.ts';
 
 const SVG = 'http://www.w3.org/2000/svg';
 const FONT = ['font-family', 'font-size', 'font-style', 'font-weight', 'letter-spacing', 'word-spacing'];
-/** These have no SVG attribute. */
+/** Font properties that have no SVG attribute, and so go into `style`. */
 const FONT_FEATURES = ['font-feature-settings', 'font-variant-numeric', 'font-synthesis'];
 const SIDES = ['top', 'right', 'bottom', 'left'];
 const COLOURS = ['fill', 'stroke', 'stop-color'];
@@ -24,8 +24,8 @@ const SHARP_SHADOW = /(\w+\([^()]*\)) 0px 0px 0px ([\d.]+)px( inset)?/g;
 const UNSEEN = '.sr-only, details:not([open]) > :not(summary)';
 
 /**
- * A pane as SVG that other programs than browsers show: they draw no HTML in a `foreignObject`, so boxes become rectangles and each
- * line of text a `text`. What the page paints on a canvas stays an image. Blurred shadows are left out, and whatever the selector `omit` matches.
+ * Converts a pane to SVG that programs other than browsers can show. They draw no HTML in a `foreignObject`, so boxes become rectangles and
+ * each line of text a `text`. A canvas stays an image. Blurred shadows, and elements that match the selector `omit`, are left out.
  */
 export function svgOf(
   pane: HTMLElement,
@@ -43,7 +43,7 @@ export function svgOf(
   add(svg, 'style', {}).textContent = fonts;
   const { backgroundColor, color } = getComputedStyle(document.body);
   add(svg, 'rect', { x, y, width, height, fill: rgba(backgroundColor) });
-  // A lesson's rings lie above everything, wherever they stand in the document.
+  // A lesson's highlight rings are drawn last, above everything, wherever they are in the document.
   draw(pane, svg, `${UNSEEN}, ${omit}, .lesson-ring`);
   for (const ring of pane.querySelectorAll('.lesson-ring')) draw(ring, svg);
   add(svg, 'rect', { x, y: bottom, width, height: SOURCE_H, fill: rgba(backgroundColor) });
@@ -62,7 +62,7 @@ export function svgOf(
 function draw(element: Element, parent: Element, omit = UNSEEN): void {
   const style = getComputedStyle(element);
   if (style.display === 'none' || style.visibility === 'hidden' || element.matches(omit)) return;
-  // The page hides in this way what only a keyboard or a screen reader reaches.
+  // This clip path is how the page hides elements meant only for the keyboard or a screen reader.
   if (style.clipPath === 'inset(50%)') return;
   const { x, y, width, height } = element.getBoundingClientRect();
   const box = { x, y, width, height };
@@ -80,7 +80,7 @@ function draw(element: Element, parent: Element, omit = UNSEEN): void {
   }
   if (element instanceof HTMLCanvasElement)
     add(into, 'image', box).setAttributeNS('http://www.w3.org/1999/xlink', 'xlink:href', element.toDataURL());
-  // An inner `svg` clips what it holds.
+  // Use an inner `svg` to clip the element's children.
   if (style.overflow !== 'visible')
     into = add(into, 'svg', { ...box, viewBox: `${x} ${y} ${width} ${height}` });
   drawPseudoElement(element, '::before', into);
@@ -181,7 +181,7 @@ function drawBox({ x, y, width, height }: DOMRect, style: CSSStyleDeclaration, i
   }
 }
 
-/** A field's value has no text node to measure. */
+/** Draws the value of an input or select, which has no text node to measure. */
 function drawField(field: HTMLInputElement | HTMLSelectElement, into: Element): void {
   const style = getComputedStyle(field);
   const { x, y, width, height } = field.getBoundingClientRect();
@@ -206,7 +206,7 @@ function drawText(node: Text, parent: Element, into: Element): void {
     cut !== null && cut.scrollWidth > cut.clientWidth
       ? cut.getBoundingClientRect().right - ellipsisW
       : Infinity;
-  // Chinese breaks between any two letters.
+  // Measure character by character, because Chinese can wrap between any two characters.
   for (const { 0: letter, index } of node.data.matchAll(/\S\s*/gu)) {
     range.setStart(node, index);
     range.setEnd(node, index + letter.trimEnd().length);
@@ -226,7 +226,7 @@ function drawText(node: Text, parent: Element, into: Element): void {
   const { fontBoundingBoxAscent: ascent, fontBoundingBoxDescent: descent } = pen().measureText('x');
   const decorated = closestWith(parent, isDecorated);
   for (const { text, box } of lines) {
-    // Firefox raises the top of a box for a taller fallback font, such as the Chinese one.
+    // Take the baseline from the box's bottom: Firefox raises the top for a taller fallback font, such as the Chinese one.
     const [x, y] = [box.x, box.bottom - descent];
     const drawn = add(into, 'text', {
       x,
@@ -248,14 +248,17 @@ function drawText(node: Text, parent: Element, into: Element): void {
 
 const isDecorated = (style: CSSStyleDeclaration): boolean => style.textDecorationLine !== 'none';
 
-/** A text decoration or an ellipsis reaches an element's descendants without being inherited. */
+/**
+ * Returns the element or its nearest ancestor whose style passes `test`. A text decoration or an ellipsis affects descendants without being
+ * inherited.
+ */
 function closestWith(element: Element | null, test: (style: CSSStyleDeclaration) => boolean): Element | null {
   return element === null || test(getComputedStyle(element))
     ? element
     : closestWith(element.parentElement, test);
 }
 
-/** A copy that needs no style sheet. */
+/** Returns a copy of an SVG element with its computed styles inlined, so that it needs no style sheet. */
 function painted(element: Element): Element {
   const style = getComputedStyle(element);
   const copy = element.cloneNode() as Element;
@@ -280,7 +283,7 @@ function valuesOf(names: readonly string[], style: CSSStyleDeclaration): Record<
   return Object.fromEntries(names.map((name) => [name, style.getPropertyValue(name)]));
 }
 
-/** Other programs know no `oklch()`; a pixel painted with it tells what it is. */
+/** Converts a colour to `rgba()` by painting a pixel and reading it back, because other programs do not know `oklch()`. */
 function rgba(colour: string): string {
   if (colour === 'none' || /^(url|rgb)\(/.test(colour)) return colour;
   pen().clearRect(0, 0, 1, 1);

@@ -1,6 +1,6 @@
 import type { Point, Rect } from '../base/geometry.ts';
 
-/** The room for the lanes' names. */
+/** The width reserved for the lanes' names, in pixels. */
 export const NAMES_PX = 104;
 
 export interface Label {
@@ -8,7 +8,7 @@ export interface Label {
   readonly box: Rect;
 }
 
-/** Processes as lanes, with every shape in its place. `lanes.css` has the colours of each `look`. */
+/** A laid-out sequence diagram with one lane per process. `lanes.css` has the colours of each `look`. */
 export interface Drawing {
   readonly dotPx: number;
   readonly lanes: readonly { readonly name: string; readonly box: Rect; readonly hasLine: boolean }[];

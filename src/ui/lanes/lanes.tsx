@@ -5,13 +5,16 @@ import './lanes.css';
 
 interface Props {
   readonly drawing: Drawing;
-  /** Bars, shades and arrows are drawn up to this x. */
+  /** Bars, shades and arrows are drawn only up to this x coordinate. */
   readonly edge: number;
-  /** Lies on the lanes, below all else. */
+  /** Content drawn over the lanes' background, below everything else. */
   readonly children?: ReactNode;
 }
 
-/** The one drawing of lanes, for a race and for the flow of an action. It stands in an `svg` within an element of the class `lanes`. */
+/**
+ * Draws a diagram of process lanes, for a race and for the messages of an action. Render it in an `svg` within an element of the class
+ * `lanes`.
+ */
 export function Lanes({ drawing, edge, children }: Props) {
   const { dotPx, lanes, guides, marks } = drawing;
   const upToEdge = (box: Rect): Rect => ({ ...box, w: Math.min(box.w, edge - box.x) });
@@ -45,7 +48,7 @@ export function Lanes({ drawing, edge, children }: Props) {
         <Arrow key={i} {...arrow} />
       ))}
       {bars.map(({ text, look, isInside, box }, i) => {
-        // A bar that is still growing may be too short for its words.
+        // A bar that is still growing may be too short for its label.
         const fits = !isInside || text.box.x + text.box.w < edge;
         const beside = { ...text, box: { ...text.box, x: edge + dotPx } };
         return (
@@ -79,7 +82,7 @@ export function Lanes({ drawing, edge, children }: Props) {
   );
 }
 
-/** They come last, so that they can stay in view while the rest scrolls below them. */
+/** The lanes' names. They are drawn last, so that they can stay in view while the diagram scrolls under them. */
 function Names({ lanes }: Pick<Drawing, 'lanes'>) {
   return (
     <g className="lanes-names">
@@ -133,7 +136,7 @@ function Words({
 
 export const attributesOf = ({ x, y, w, h }: Rect) => ({ x, y, width: w, height: h });
 
-/** A state that goes on ends in a point. */
+/** Returns a bar's SVG path. The bar of a state that continues has a pointed end. */
 function outlineOf({ x, y, w, h }: Rect, goesOn: boolean): string {
   return `M${x} ${y}h${w}${goesOn ? `l6 ${h / 2}l-6 ${h / 2}` : `v${h}`}H${x}z`;
 }

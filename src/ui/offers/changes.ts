@@ -6,7 +6,7 @@ export interface Change {
   readonly now: string;
 }
 
-/** What differs between two inspections of the same thing, in the order of the newer one. */
+/** Returns the facts that differ between two inspections of the same entity, in the order of the newer inspection. */
 export function changesBetween(before: Inspection<string>, now: Inspection<string>): readonly Change[] {
   const key = (fact: InspectionFact<string>) => `${fact.group}/${fact.name}`;
   const old = new Map(before.facts.map((fact) => [key(fact), fact.value]));

@@ -4,7 +4,7 @@ import { testFrame } from '../base/testing.ts';
 import { dropsFor } from './drops.ts';
 
 const frame = testFrame();
-/** Region 2, led by store 2, has no replica on store 3. */
+/** A frame in which Region 2, led by store 2, has no replica on store 3. */
 const without = {
   ...frame,
   regions: frame.regions.map((row) => (row.id === 2 ? { ...row, stores: [1, 2] } : row)),

@@ -9,18 +9,18 @@ import type { ReadyOffer } from './offer.ts';
 import { isReady } from './offer.ts';
 import { regionOffers } from './region-offers.ts';
 
-/** A store that a replica can be carried to. */
+/** A store onto which a replica can be dragged. */
 export interface Drop {
   readonly store: StoreId;
-  /** What letting go there would do; the person chooses when there is more than one. */
+  /** The actions that dropping on this store can run; the user chooses if there is more than one. */
   readonly offers: readonly ReadyOffer[];
-  /** '' when something can be done there, else why not. */
+  /** Why nothing can be dropped on this store; '' if a drop is possible. */
   readonly impossible: string;
 }
 
 /**
- * Where the replica `ref` can be carried: a leader hands leadership to a store that has a replica; to a store without one
- * the replica moves, or another one is added. `judged` are these offers with the engine's verdicts, once it has answered.
+ * Returns the stores onto which the replica `ref` can be dragged. On a store with a replica, a leader transfers leadership; on a store
+ * without one, the replica moves or another is added. `judged` are these offers with the engine's refusals, once it has answered.
  */
 export function dropsFor(
   frame: Frame,

@@ -12,10 +12,13 @@ import { askingOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 import { aboutProcess, processWords } from './process-offers.ts';
 
-/** Sinks write in batches, so a smaller delay would not show in the lag. */
+/** The delay added to a slowed-down sink target. Sinks write in batches, so a smaller delay would not show in the lag. */
 const SLOW_TARGET_US = 500_000;
 
-/** `fault` needs a name of its own for healing: the place it strikes, so that the same one cannot start twice. */
+/**
+ * Returns the offers that start and heal faults. A fault's id, needed for healing, is derived from its target, so that the same fault
+ * cannot start twice.
+ */
 export function faultOffers(frame: Frame): readonly Offer[] {
   const start = (
     id: string,
@@ -70,7 +73,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
         about,
       ),
     );
-    // A replica's menu has the offers of its store's process, and is long enough without these.
+    // Keep these offers out of a replica's menu, which includes the offers of its store's process and is long enough already.
     const own = row.kind === 'store' ? about.filter((ref) => ref !== refTo.process(row.id)) : about;
     offers.push(asking('slow-disk', given, 'addUs', say.offers.byAmount(say.offers.slowDisk(name)), own));
     if (!isTarget)
@@ -94,7 +97,7 @@ export function faultOffers(frame: Frame): readonly Offer[] {
   return [...offers, ...healOffers(frame)];
 }
 
-/** The form gives the fault a name that is still free. */
+/** Returns an offer that opens a fault's form. The form gives the fault an unused id. */
 function asking(
   fault: string,
   given: ActionOf['fault']['with'],

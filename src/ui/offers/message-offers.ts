@@ -6,18 +6,18 @@ import { say, tell } from '../strings/index.ts';
 import { askingOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
-/** Enough to let the next heartbeat pass, and enough to let everybody give up waiting. */
+/** The preset message delays: one long enough for the next heartbeat to overtake, and one long enough for everybody to time out. */
 const DELAYS = [
   { words: '20 ms', byUs: 20_000 },
   { words: '2 s', byUs: 2_000_000 },
 ] as const;
 
-/** What can be done to one message on its way. */
+/** Returns the actions offered for one message in flight. */
 export function messageOffers(frame: Frame, ref: EntityRef): readonly Offer[] {
   const message = messageOf(ref);
   if (message === null) return [];
   const flight = flightOf(ref, frame);
-  // A click on an arrow of the stage may go back in time, where the engine cannot be asked beforehand.
+  // Work out the refusals here: a click on an arrow of the stage may rewind the run, and the engine cannot be asked about that beforehand.
   const doomed = flight?.doomed === true ? tell(['no.message-arrives', message]) : '';
   const gone = takesClicks(frame) ? doomed : tell(['no.run-left']);
   const sender = frame.processes.find(({ id }) => id === flight?.from);

@@ -4,33 +4,33 @@ import type { Draft } from '../../scenario/actions/index.ts';
 
 interface Common {
   readonly words: string;
-  /** Its words up to release 0.5, where `formerWords` cannot derive them. */
+  /** The offer's label up to release 0.5, if `formerWords` cannot derive it. */
   readonly formerly?: string;
-  /** The part of its words that tells it from offers of its kind, where its action does not have that in words. */
+  /** The part of the label that distinguishes the offer from others of its kind, if the action itself lacks that text. */
   readonly detail?: string;
-  /** Why it cannot be done, or ''. The engine's refusals are added by `withRefusals`. */
+  /** Why the action cannot be done, or '' if it can. The engine's refusals are added by `withRefusals`. */
   readonly impossible: string;
   readonly about: readonly EntityRef[];
   readonly group: 'messages' | 'reads' | 'regions' | 'processes' | 'faults' | 'data';
 }
 
-/** A click carries it out. */
+/** An offer with a complete action, which a click runs at once. */
 export interface ReadyOffer extends Common {
   readonly action: Action;
-  /** Further actions of the same click. */
+  /** Further actions that the same click runs. */
   readonly also?: readonly Action[];
   readonly asks: null;
 }
 
-/** A click opens the form, with the focus on the parameter `asks`. */
+/** An offer that needs input: a click opens the form, with the focus on the parameter `asks`. */
 export interface AskingOffer extends Common {
   readonly action: Draft;
   readonly asks: string;
-  /** A complete action, which the engine judges in place of the draft. */
+  /** A complete action that the engine checks in place of the incomplete draft. */
   readonly example: Action;
 }
 
-/** What a form opens with. */
+/** The initial state of an action form: a draft action, and the parameter to focus. */
 export type Question = Pick<AskingOffer, 'action'> & Partial<Pick<AskingOffer, 'asks'>>;
 
 /** An action with its label. Offers are listed from a frame alone, so that menus open at once. */

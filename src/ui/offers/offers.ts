@@ -15,7 +15,7 @@ import { zoneOffers } from './zone-offers.ts';
 import { readerOffers } from './reader-offers.ts';
 import { txnOffers } from './txn-offers.ts';
 
-/** Everything that can be done, but to messages. */
+/** Returns every action offered in this frame, except actions on messages. */
 export function allOffers(frame: Frame): readonly Offer[] {
   return [
     ...loadOffers(frame),
@@ -30,9 +30,9 @@ export function allOffers(frame: Frame): readonly Offer[] {
   ];
 }
 
-/** Offers about one thing; a peer has those of its Region, then those of its store. */
+/** Returns the offers for one entity. A peer has the offers of its Region, then those of its store. */
 export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
-  // Messages are too many to be offered all: only who asks for one is told.
+  // There are too many messages for `allOffers`, so a message's offers are built on request.
   if (messageOf(ref) !== null) return messageOffers(frame, ref);
   const wanted = new Set<EntityRef>([ref]);
   const region = regionOf(ref);
@@ -44,14 +44,14 @@ export function offersFor(frame: Frame, ref: EntityRef): readonly Offer[] {
   return allOffers(frame).filter((offer) => offer.about.some((about) => wanted.has(about)));
 }
 
-/** What is offered about `ref` that does `kind` at a click. */
+/** Returns the one-click offers for `ref` whose action is of the given kind. */
 export function offersTo(frame: Frame, ref: EntityRef, kind: ActionKind): readonly ReadyOffer[] {
   return offersFor(frame, ref)
     .filter(isReady)
     .filter(({ action }) => action.do === kind);
 }
 
-/** Cutting a link. */
+/** Returns the offers that cut a link. */
 export function cutsOf(frame: Frame, link: EntityRef): readonly ReadyOffer[] {
   return offersTo(frame, link, 'fault').filter(
     ({ action }) => action.do === 'fault' && action.fault === 'cut-link',

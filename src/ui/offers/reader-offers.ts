@@ -8,10 +8,10 @@ import { say } from '../strings/index.ts';
 import { askingOffer, offer } from './offer.ts';
 import type { Offer } from './offer.ts';
 
-/** The ways in which each reader could read instead. */
+/** Returns the offers that switch each reader to another read mode. */
 export function readerOffers(frame: Frame): readonly Offer[] {
   const { readers = [], roundUs = 0 } = frame.reads ?? {};
-  // One moment that the safe ts has not reached, and one that it has.
+  // Two staleness values: one too recent for the safe ts, and one that the safe ts has passed.
   const [recentUs, pastUs] =
     roundUs > 2 * US_PER_S ? [5 * US_PER_S, 2.25 * roundUs] : [200 * US_PER_MS, 5 * US_PER_S];
   const hasLearners = frame.peers.some(({ learner }) => learner);

@@ -10,7 +10,10 @@ import type { Offer } from './offer.ts';
 const COLUMNS = ['fee', 'tax', 'rate'];
 const TABLES = ['ledger', 'audit', 'archive'];
 
-/** Schema changes of each table, with names that are still free. They follow those that are submitted and not yet done. */
+/**
+ * Returns the schema changes offered for each table, with names that are still free. They build on changes that are submitted and not yet
+ * done.
+ */
 export function tableOffers({ tables }: Frame): readonly Offer[] {
   if (tables === null) return [];
   const schema = tables.submitted;
@@ -38,7 +41,7 @@ export function tableOffers({ tables }: Frame): readonly Offer[] {
   return [...own, to({ op: 'createTable', table: free }, words.create(free), all)];
 }
 
-/** The first of the names that is not taken, or else the first one with a number. */
+/** Returns the first of `names` that is not taken, or else the first name with a number appended. */
 function unused(names: readonly string[], isTaken: (name: string) => boolean): string {
   for (let i = 0; ; i++) {
     const name = names[i] ?? `${names[0]}${i - names.length + 2}`;

@@ -8,17 +8,17 @@ import { say } from '../strings/index.ts';
 import { refTo } from '../base/refs.ts';
 import { nameOf } from './drawing.tsx';
 
-/** More cards than these do not fit beside the sum. */
+/** The most account cards that fit beside the sum; more accounts are drawn as bars. */
 const CARDS_MAX = 2;
-/** So many bars have room for their figures. */
+/** The most account bars that have room to show their balances. */
 const FIGURES_MAX = 14;
 
-/** Accounts and their sum; many of them as bars. `right`: the sum that it should be, null where nobody knows. */
+/** Shows a bank's accounts and their sum, as bars if there are many. `right` is the correct sum, or null if unknown. */
 export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> }) {
   const { accounts, sum, cluster, right, rolledBack = [] } = picture;
   const { syncpoint, redo } = picture.points;
   const isWrong = right !== null && sum !== right && accounts.length > 0;
-  // Nobody has opened them yet.
+  // The accounts have not been opened yet.
   if (accounts.length === 0) return null;
   const together = cluster === 'upstream' ? say.breaking.together : say.breaking.inSecond;
   const most = Math.max(1, ...accounts.map(({ balance }) => balance));
@@ -77,7 +77,7 @@ export function AccountsPicture({ picture }: { picture: PictureOf<'accounts'> })
   );
 }
 
-/** Upstream, and each capture right above the accounts that it copies. */
+/** Shows the upstream cluster, and each capture directly above the accounts that it replicates. */
 function Source({ picture: { source, accounts } }: { picture: PictureOf<'accounts'> }) {
   if (source === undefined) return null;
   return (

@@ -6,7 +6,10 @@ import { say } from '../strings/index.ts';
 import { Box, Drawing, Text } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 
-/** Each alert rule with its metric, its threshold, and how much of its waiting time has passed. Those nearest to firing stay when room is short. */
+/**
+ * Shows each alert rule with its metric, its threshold, and how much of its pending time has passed. When space is short, the rules nearest
+ * to firing are kept.
+ */
 export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]; sheet: Sheet }) {
   const { w, h, em, hasLabels } = sheet;
   const words = say.pictures.alerts;
@@ -28,7 +31,7 @@ export function AlertsPicture({ gauges, sheet }: { gauges: readonly AlertGauge[]
             value === null ? '–' : decimal(value, Number.isInteger(value) ? 0 : 1),
             `${comparison} ${threshold}`,
           );
-          // What stands left of the comparison.
+          // The metric is the part of the expression left of the comparison.
           const metric = expr.split(` ${comparison} `)[0]?.replace(/^\(/, '') ?? '';
           return (
             <g key={alert}>
@@ -75,7 +78,7 @@ function stateOf(fires: boolean, heldS: number | null, forS: number): string {
   return heldS === null ? words.silent : words.pending(heldS, forS);
 }
 
-/** A rule that waits or fires comes first, then one whose metric has left 0. */
+/** Returns an alert rule's display priority: highest if pending or firing, next if its metric has risen above 0. */
 function rankOf({ heldS, value, comparison }: AlertGauge): number {
   if (heldS !== null) return 2;
   return comparison !== '<' && comparison !== '>=' && (value ?? 0) > 0 ? 1 : 0;

@@ -8,7 +8,7 @@ import { Mend } from '../stage/zone-rows.tsx';
 import { nameOf } from './drawing.tsx';
 import { statusOf } from './status.ts';
 
-/** Over a picture that draws the captures itself: each can be chosen, and restarted when it is down. */
+/** Click targets over a picture that draws the captures itself: each capture can be selected, and restarted when it is down. */
 export function CaptureHandles({
   frame,
   boxOf,

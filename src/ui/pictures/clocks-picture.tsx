@@ -17,7 +17,10 @@ import { useConcealed } from './use-concealed.ts';
 /** A dial's hand goes round once in this time. */
 const TURN_MS = 4_000;
 
-/** Each clock and each version of a key at its place in timestamp order. Nothing new may be stamped in the shaded past. */
+/**
+ * Draws each clock and each version of a key on an axis in timestamp order. The shaded area is the past, from which no new timestamp may be
+ * taken.
+ */
 export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
   const { key, pastTs } = picture;
   const hidesTags = useConcealed('max-ts');
@@ -31,9 +34,9 @@ export function ClocksPicture({ picture, sheet }: { picture: Picture; sheet: She
   const top = hasLabels ? 1.7 * em : 0.4 * em;
   const underKey = hasLabels ? 3.9 : 0.8;
   const axisY = h - (key === null ? 0.5 : underKey) * em;
-  // In a lesson the frame is very low at first, until this drawing replaces the receipt.
+  // Guard against a negative height: in a lesson the container is very short at first, until this drawing replaces the receipt.
   const rowH = Math.max(0, axisY - top - (key === null ? 0 : 3.6 * em)) / clocks.length;
-  // A tag lies left of its timestamp, which may be the smallest of all.
+  // Leave room on the left: a max-ts tag is drawn left of its timestamp, which may be the smallest of all.
   const needsRoom = clocks.some(({ tag }) => tag !== undefined && tag.ts < pastTs) && hasLabels;
   const tagEm = w > 36 * em ? 11 : 6;
   const x = scaleOf(
@@ -83,7 +86,7 @@ interface VersionsProps {
   readonly axisY: number;
 }
 
-/** The versions of the key pinned to the axis, and what a reader gets. */
+/** Draws the key's versions at their timestamps on the axis, and the value that a read returns. */
 function Versions({
   picture: { key, versions, read, pastTs },
   sheet: { w, h, em },
@@ -205,7 +208,7 @@ function ClockRow({ clock, sheet, x, y, rowH, pastTs }: RowProps) {
 
   if (ts === TS_ZERO || health === 'down') return <ClockName {...{ clock, em, y, rowH }} />;
   const tag = sheet.hasLabels ? layoutTag(clock, x, y, rowH, sheet) : null;
-  // A clock that has just passed its max ts must not cover the tag's tip.
+  // Move the dial right if needed, so that a clock that has just passed its max ts does not cover the tip of the max-ts tag.
   const dialX = tag !== null && ts >= tag.ts ? Math.max(x(ts), tag.x + tag.w + radius + 2) : x(ts);
   const reading = readingOf(clock, pastTs, sheet.w - dialX > 14 * em);
   const readingEnd = dialX + radius + 0.4 * em + widthOf(reading, em);
@@ -244,7 +247,7 @@ function readingOf({ ts, tag, leads, isBehind }: Clock, pastTs: Ts, hasRoom: boo
   return tag?.ts === ts - 1 && leads && hasRoom ? `${shortTs(ts)} = ${say.maxTs.plusOne}` : shortTs(ts);
 }
 
-/** Where a clock stood before it jumped, and an arrow from there. */
+/** Draws a clock's position before it jumped, and an arrow from there. */
 function Jump({
   clock,
   from,

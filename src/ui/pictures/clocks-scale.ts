@@ -2,7 +2,10 @@ import { pairs } from 'd3-array';
 import { physicalMs, TS_ZERO, type Ts } from '../../model/ts.ts';
 import type { ClocksPicture } from '../subjects/clocks.ts';
 
-/** Keeps the order of all timestamps. A gap grows with the logarithm of its time, so that one logical tick shows beside seconds. */
+/**
+ * Returns a scale from timestamps to x that preserves their order. A gap grows with the logarithm of its duration, so that one logical tick
+ * is visible beside gaps of seconds.
+ */
 export function scaleOf(
   { clocks, versions, pastTs, key }: ClocksPicture,
   from: number,
@@ -29,7 +32,7 @@ export function scaleOf(
   const isAnchored = key !== null && (versions.length === 0 || clocks.some(({ isBehind }) => isBehind));
   const spare = isAnchored ? 0 : (whole - (places.at(-1) ?? 0)) / 2;
   const shareOf = (ts: Ts) => ((places[points.indexOf(ts)] ?? 0) + spare) / whole;
-  // Long waits squeeze everything else, so versions that would touch get their width first.
+  // Long waits squeeze everything else, so reserve width first for versions that would overlap.
   const ordered = [...written].sort((a, b) => a - b);
   const isCrowded = pairs(ordered).some(([a, b]) => (shareOf(b) - shareOf(a)) * w < versionW);
   const later = ordered.slice(1);

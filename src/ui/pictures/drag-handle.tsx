@@ -9,7 +9,7 @@ export interface Destination {
   readonly take: () => void;
 }
 
-/** Less movement than this is a click. */
+/** A press that moves fewer pixels than this is a click, not a drag. */
 const DRAG_MIN_PX = 5;
 
 /** Something in a picture that can be dragged to one of several places. A click, or Enter, offers the places as buttons instead. */
@@ -75,7 +75,7 @@ export function DragHandle({
   );
 }
 
-/** The middle of `held` lies in `box`. */
+/** True if the centre of `held` is inside `box`. */
 function holds(box: Rect, held: Rect): boolean {
   return (
     Math.abs(held.x + held.w / 2 - box.x - box.w / 2) <= box.w / 2 &&

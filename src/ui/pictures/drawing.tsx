@@ -5,9 +5,12 @@ import { fit, textWidth } from '../base/text-width.ts';
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
-/** What the pictures that are drawn in SVG share. `drawing.css` gives each tone its colours. */
+/** Primitives shared by the pictures that are drawn in SVG. `drawing.css` gives each tone its colours. */
 
-/** `ink` leads, `water` is data, `accent` is the thing to look at, `pale` its cause, `dead` is down. */
+/**
+ * A colour role in a picture: `ink` for a leader, `water` for data, `accent` for the thing to look at, `pale` for its cause, and `dead` for
+ * what is down.
+ */
 export type Tone =
   | 'ink'
   | 'plain'
@@ -33,7 +36,7 @@ export function Drawing({
 >) {
   return (
     <figure className="drawing" aria-label={name} data-labels={sheet.hasLabels} {...data}>
-      {/* A new size is a new drawing: its parts must not glide in from where they stood in the old one. */}
+      {/* The key remounts the SVG on a resize, so that its parts do not animate from their old positions. */}
       <svg
         key={`${sheet.w} ${sheet.h}`}
         aria-hidden="true"
@@ -58,7 +61,7 @@ export function Box({ x, y, w, h, tone, round = 5 }: Rect & { tone: Tone; round?
   );
 }
 
-/** Diagonal lines that end at the box's edges. */
+/** Returns an SVG path of diagonal hatching that ends at the box's edges. */
 function hatch({ x, y, w, h }: Rect): string {
   let path = '';
   for (let at = 7; at < w + h; at += 9)
@@ -68,16 +71,16 @@ function hatch({ x, y, w, h }: Rect): string {
 
 interface TextProps {
   readonly x: number;
-  /** The middle of the line. */
+  /** The vertical middle of the line of text. */
   readonly y: number;
   readonly align?: 'start' | 'middle' | 'end';
-  /** `on`: on a dark box. */
+  /** The text's colour role; `on` is for text on a dark box. */
   readonly tone?: 'ink' | 'quiet' | 'water' | 'accent' | 'on' | 'ok';
   readonly size?: number;
   readonly isBold?: boolean;
-  /** The references by which a lesson can point at it. */
+  /** The references by which a lesson can point at this text. */
   readonly parts?: string;
-  /** It stays in a thumbnail. */
+  /** True if the text stays visible in a thumbnail. */
   readonly isKept?: boolean;
   readonly children: ReactNode;
 }
@@ -108,7 +111,7 @@ export function Text({
   );
 }
 
-/** A statement in a fixed-width font, with its numbers in bold. Without room it loses spaces first, and then its end. */
+/** An SQL statement in a fixed-width font, with its numbers in bold. If it does not fit, spaces are dropped first, and then its end. */
 export function Statement({ x, y, w, px, text }: Point & { w: number; px: number; text: string }) {
   const font = { px, mono: true };
   const shown = textWidth(text, font) <= w ? text : fit(text.replaceAll(' = ', '='), font, w);
@@ -127,12 +130,12 @@ export function Statement({ x, y, w, px, text }: Point & { w: number; px: number
   );
 }
 
-/** The first of `choices` that has room; '' if none has. */
+/** Returns the first of `choices` that fits into `room` pixels; '' if none fits. */
 export function firstFitting(choices: readonly string[], px: number, room: number): string {
   return choices.find((each) => widthOf(each, px) <= room) ?? '';
 }
 
-/** The room that a `Text` of this size needs, bold or not. */
+/** Returns the width in pixels that a `Text` of this font size needs, bold or not. */
 export function widthOf(words: string, px: number): number {
   return textWidth(words, { px, weight: 650, tabular: true });
 }
@@ -159,7 +162,7 @@ export function Arrow({
   );
 }
 
-/** `capture-a` as "Capture A", `store-2` as "Store 2"; other servers keep their ids. */
+/** Returns a process's display name: `capture-a` as "Capture A", `store-2` as "Store 2". Other servers keep their ids. */
 export function nameOf(process: string): string {
   const name = say.story.process(process);
   return name === process ? name : sentenceCase(name);

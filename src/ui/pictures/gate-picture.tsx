@@ -8,13 +8,13 @@ import { Arrow, Box, Drawing, nameOf, Text, widthOf } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import { PartitionTapes, TableCard } from './gate-target.tsx';
 
-/** This age is half way down. The scale never changes, and older things lie closer together. */
+/** The age that is drawn halfway down a lane. The scale is fixed, and compresses older ages. */
 const HALF_MS = 2_500;
 const TICKS_MS = [0, 1_000, 10_000];
-/** Fewer rows wait in a healthy changefeed. */
+/** The fewest waiting rows for which a lane shows a count; a healthy changefeed has fewer. */
 const PILE_MIN = 8;
 
-/** Where the picture has its parts, for whoever lays handles over it. */
+/** Returns the positions of the schema change picture's parts, also used to place click targets over it. */
 export function layoutGate({ lanes, partitions, captures }: Picture, { w, h, em, hasLabels }: Sheet) {
   const isWide = hasLabels && w > 40 * em;
   const left = isWide ? 6.2 * em : 0;
@@ -50,7 +50,10 @@ interface Props {
   readonly sheet: Sheet;
 }
 
-/** The tide with a lane for each table. Depth is age. A schema change is a gate that later rows cannot pass. */
+/**
+ * The resolved-ts view (tide) with a lane for each table, older changes lower down. A schema change is drawn as a gate that later rows
+ * cannot pass.
+ */
 export function GatePicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
   const { lanes, gates, checkpointMs, target, partitions } = picture;
   const { em } = sheet;
@@ -130,7 +133,7 @@ export function GatePicture({ picture, sheet }: { picture: Picture; sheet: Sheet
   );
 }
 
-/** Its surface is the resolved ts, and it is darker below the checkpoint. */
+/** Draws a lane's fill: its top edge is the resolved ts, and it is darker below the checkpoint. */
 function Water({
   box,
   resolvedMs,
@@ -157,7 +160,10 @@ function Water({
   );
 }
 
-/** A change sinks: hollow above the surface, filled below it, gone when the target has it. */
+/**
+ * Draws a dot for each row change, which sinks as it ages: hollow while newer than the resolved ts, then filled, and gone once the target
+ * has the change.
+ */
 function Dots({
   lane: { dots, resolvedMs },
   box,
@@ -179,7 +185,7 @@ function Dots({
   ));
 }
 
-/** How many rows wait in a lane, or went wrong in it. */
+/** A label that says how many rows of a lane are waiting, were lost or arrived early. */
 function Pile({ lane, index, picture, layout, sheet }: Props & { lane: Lane; index: number }) {
   const box = layout.lane(index);
   const text = pileWords(lane, index, picture);
@@ -280,7 +286,10 @@ function Jobs(props: Props) {
   );
 }
 
-/** Labels lie below their gates, where no row waits. Of those that would overlap, the most important is kept; an open gate has one only in a quiet lane. */
+/**
+ * Draws the schema changes as gates, with labels below them, where no row waits. Of overlapping labels the most important is kept; an open
+ * gate is labelled only if its lane has no other label.
+ */
 function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
   const { lane, yOf, foot, tide } = layout;
   const { em } = sheet;
@@ -325,7 +334,7 @@ function Gates({ picture: { gates, lanes }, layout, sheet }: Props) {
             {(is === 'running' || is === 'twice') && (
               <Arrow from={[x, y]} to={[x, foot.y - 2]} tone="accent" />
             )}
-            {/* A way back leads down to older moments, and redo leads up. */}
+            {/* A rollback's arrow points down to older moments, and redo's points up. */}
             {is === 'refused' && (
               <Arrow
                 from={[own.x + own.w / 2, tide.y + 2 * em]}
@@ -370,7 +379,7 @@ const URGENCY: readonly Gate['is'][] = [
   'open',
 ];
 
-/** The longest that fits. Damage is named in any case. */
+/** Returns the longest label of a schema change that fits. A state that indicates damage is always named. */
 function labelOf({ verb, column, is, runningUs }: Gate, room: number, em: number): string {
   const words = say.pictures.gate;
   const state = runningUs === null ? words.gates[is] : words.running(tenths(runningUs));

@@ -7,7 +7,7 @@ import { CaptureHandles } from './capture-handles.tsx';
 import { GatePicture, layoutGate } from './gate-picture.tsx';
 import { Sized } from './subject-picture.tsx';
 
-/** The tables in the tide's place. A click on a table or its lane offers schema changes. */
+/** Shows the table lanes on the stage, in place of the resolved-ts view (tide). A click on a table or its lane offers schema changes. */
 export function GateStage({ picture, frame }: { picture: Picture; frame: Frame }) {
   return (
     <Sized>

@@ -10,9 +10,9 @@ import { Box, Text, widthOf } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import type { Tone } from './drawing.tsx';
 
-/** What stands above and below the lanes of `gate-picture.tsx`: a table on one side, and the partitions of a topic. */
+/** The parts drawn above and below the lanes of `gate-picture.tsx`: a table's card, and the partitions of a topic. */
 
-/** All tables are in one database, so its name is left out where room is short. */
+/** Returns a table's name, without the database if space is short: all tables are in one database. */
 export function tableName(name: string, room: number, em: number): string {
   return widthOf(name, em) < room ? name : name.replace(/^bank\./, '');
 }
@@ -20,8 +20,8 @@ export function tableName(name: string, room: number, em: number): string {
 const partsOf = ({ columns, indexes }: SqlTableRow) => [...columns, ...indexes.map(say.pictures.gate.index)];
 
 /**
- * A table's name, rows, columns and indexes. What only this side has is magenta. `showsGaps`: what only the other side has is
- * outlined. `isShort`: it has lost rows.
+ * A card with a table's name, row count, columns and indexes. What only this side (upstream or downstream) has is magenta. With
+ * `showsGaps`, what only the other side has is outlined. `isShort` means that the table has lost rows.
  */
 export function TableCard({
   table,
@@ -52,7 +52,7 @@ export function TableCard({
   const room = box.w - 2 * pad;
   const widthFor = (chip: (typeof chips)[number]) => widthOf(chip.words, 0.85 * em) + 0.8 * em;
   const total = (list: typeof chips) => list.reduce((sum, chip) => sum + widthFor(chip) + 3, -3);
-  // Where they do not fit, the columns that both sides have lose their names first, from the left.
+  // If the chips do not fit, the columns that both sides have lose their names first, from the left.
   for (const chip of chips.toSorted((a, b) => Number(a.tone !== 'shallow') - Number(b.tone !== 'shallow')))
     if (total(chips) > room) chip.words = '';
   const squeeze = Math.min(1, room / total(chips));
@@ -137,7 +137,7 @@ export function PartitionTapes({
   return tapes.map(({ before, hasDdl, after }, partition) => {
     const y = box.y + partition * rowH;
     const h = rowH - Math.min(3, rowH * 0.2);
-    // A wrong message is shown even where it lies further from the cut.
+    // Shift the visible messages so that a wrong one is shown even if it is far from the schema change.
     const from = Math.max(0, Math.min(after.findIndex(isWrong), after.length - fit));
     const tiles = [
       ...before

@@ -18,7 +18,10 @@ interface Props {
   readonly hasTimestamps: boolean;
 }
 
-/** Upstream's transactions above downstream's commits, joined row by row. The syncpoint is a line that no thread crosses. */
+/**
+ * Draws upstream's transactions above downstream's commits, with a curve for where each row arrived. The syncpoint is a vertical line that
+ * no curve should cross.
+ */
 export function HistoriesPicture({
   picture,
   sheet,
@@ -94,7 +97,7 @@ function Txn({
       commits.find((each) => each.ts === at) ??
       (isCrossing ? { x: band.x + 4, w: 0, isUndone: false } : undefined);
     const isUndone = commit?.isUndone === true;
-    // Threads fan out over their commit, in the order of their transactions.
+    // The curves that end at one commit fan out over its width, in the order of their transactions.
     const endX = commit && commit.x + clamp((x - commit.x) / 6, -0.4 * commit.w, 0.4 * commit.w);
     return (
       <g key={row} data-edge={isWrong ? 'accent' : undefined}>
@@ -165,7 +168,10 @@ function Commit({
   );
 }
 
-/** The syncpoint that is due. It has no downstream timestamp yet, so its line ends to the right of all downstream commits. */
+/**
+ * Draws the next syncpoint, which is due but not yet written. It has no downstream timestamp, so its line ends to the right of all
+ * downstream commits.
+ */
 function NextSyncpoint({
   picture: { dueTs, crossing },
   layout: { txns, commits, band, lineX, txnY, boxH, commitY, em },
@@ -175,7 +181,7 @@ function NextSyncpoint({
   const x = first.x - 0.66 * first.w;
   const endX = Math.max(x, lineX, ...commits.map((commit) => commit.x + commit.step / 2));
   const bottom = band.y + band.h;
-  // Its name shares a line with the last syncpoint's timestamp and the count of crossing rows.
+  // The due syncpoint's label shares a line with the last syncpoint's timestamp and the count of crossing rows.
   const roomPx = 8 * em + (crossing > 0 ? widthOf(say.histories.cross(crossing), em) : 0);
   return (
     <>
@@ -195,7 +201,7 @@ function NextSyncpoint({
   );
 }
 
-/** The syncpoint's two timestamps at the ends of its line, and what is folded. */
+/** Draws the syncpoint's two timestamps at the ends of its line, and the counts of hidden transactions and commits. */
 function Stamps({ picture: { pairs, crossing, txns, commits }, layout, hasTimestamps }: Props) {
   const { band, lineX, em, isNarrow, txnY, boxH, commitY, commitH } = layout;
   const words = say.histories;
@@ -258,10 +264,10 @@ function Stamps({ picture: { pairs, crossing, txns, commits }, layout, hasTimest
 
 const GLYPHS = { whole: ['ink', 'ink'], torn: ['hollow', 'accent'], missing: ['hollow', 'hollow'] } as const;
 
-/** The legend, which also counts. */
+/** The legend, with the number of whole, torn and missing transactions. */
 function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }: Props) {
   const y = band.y - 0.95 * em;
-  // It counts since the syncpoint, so "0 whole" would stand above the whole transfers before it.
+  // The counts start at the syncpoint, so hide "0 whole": it would appear above the whole transfers from before the syncpoint.
   const entries = (['missing', 'torn', 'whole'] as const)
     .slice(0, isNarrow || counts.whole === 0 ? 2 : 3)
     .map((state) => {
@@ -284,7 +290,7 @@ function Counts({ picture: { counts, isLost }, layout: { band, em, isNarrow } }:
   });
 }
 
-/** What a narrow picture has in place of its labels. After a disaster, the sum stands below the cards. */
+/** The headings that a narrow picture shows instead of its column of labels. After a disaster, the sum is shown below the recovery cards. */
 function Headings({ picture: { sum, rightSum, isLost }, layout: { band, em, tool } }: Props) {
   const words = say.histories;
   const y = tool === null ? band.y + band.h + 3.2 * em : tool.y + tool.h - 2 * em;
@@ -313,7 +319,7 @@ function Headings({ picture: { sum, rightSum, isLost }, layout: { band, em, tool
   );
 }
 
-/** The names of both rows, and between them the TSO map, with as many of its rows as have room. */
+/** The column of labels: the names of the upstream and downstream rows, and between them as much of the TSO map as fits. */
 function Labels({ picture: { pairs, rightSum, isLost }, layout: { band, left, em }, hasTimestamps }: Props) {
   const words = say.histories;
   const isTall = band.h > 9.5 * em;

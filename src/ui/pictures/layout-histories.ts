@@ -8,7 +8,10 @@ export type HistoriesLayout = ReturnType<typeof layoutHistories>;
 /** Below this width there is no column of labels, and no TSO map. */
 const WIDE_PX = 640;
 
-/** Two rows in a band that the syncpoint divides, and after a disaster the tool's cards below it. `axisX` is where the stage's key axis begins. */
+/**
+ * Lays out the upstream and downstream rows in a band that the syncpoint divides, and after a disaster the recovery tool's cards below.
+ * `axisX` is where the stage's key axis begins.
+ */
 export function layoutHistories(
   { txns, commits, pairs, isLost, rightSum }: Histories,
   { w, h, hasLabels }: Sheet,
@@ -66,7 +69,10 @@ export function layoutHistories(
   };
 }
 
-/** A new syncpoint begins behind the last commit of `from`, and moves to its place with the boxes around it. `share` goes from 0 to 1. */
+/**
+ * Interpolates between two layouts, with `share` from 0 to 1. A new syncpoint starts after the last commit of `from`, and moves to its
+ * place with the boxes around it.
+ */
 export function layoutBetween(from: HistoriesLayout, to: HistoriesLayout, share: number): HistoriesLayout {
   const mix = (start: number, end: number) => start + (end - start) * share;
   const right = to.band.x + to.band.w - to.em;

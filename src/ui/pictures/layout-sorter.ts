@@ -15,7 +15,10 @@ import { accountNumber } from '../subjects/accounts.ts';
 
 export type SorterLayout = ReturnType<typeof layoutSorter>;
 
-/** Lines stack up from the watermark, which stays in place, and what has left lies below it. Columns are those of the stage. */
+/**
+ * Lays out the sorter picture: waiting commits stack up from the fixed watermark line, and sent commits are below it. The columns are those
+ * of the stage.
+ */
 export function layoutSorter(
   view: SorterView,
   { w, h }: Size,
@@ -27,7 +30,7 @@ export function layoutSorter(
   const em = clamp(Math.min(w / 72, h / 16, left / 13.5), 11, EM_MAX);
   const isNarrow = axisW < 40 * em;
   const hasShortLabels = isNarrow || left < 13 * em;
-  // A narrow picture has one commit's statements below each other.
+  // A narrow picture stacks one commit's statements vertically.
   const sentH = (isNarrow ? 3.2 : 1.75) * em;
   const sentLines = isNarrow || h < 21 * em ? 1 : 2;
   const sentY = h - sentLines * (sentH + 3);
@@ -56,7 +59,7 @@ export function layoutSorter(
       region: column.regions[0] ?? 0,
       x,
       w: right - x,
-      /** The room for a label just below the surface. */
+      /** The space for a label just below the Region's resolved-ts level; null if there is none. */
       surface: level + em < markY ? roomBeside(lines[covered - 1]?.chips ?? [], x, right) : null,
       resolved,
       isScanning,
@@ -78,7 +81,7 @@ export function layoutSorter(
     chipH: Math.min(1.9 * em, pitch - 4),
     lines,
     newer: { count: view.linesTotal - lines.length, y: yOf(lines.length) },
-    /** Of the heading of the timestamps; null while a line stands there. */
+    /** The y of the timestamps' heading; null if the heading is hidden, as when a commit takes its place. */
     headingY: lines.length < slots && !hasShortLabels ? yOf(slots - 1) : null,
     sent: Array.from({ length: sentLines }, (_, i) =>
       rect(isNarrow ? 1 : left + 2, sentY + i * (sentH + 3), isNarrow ? w - 3 : axisW - 4, sentH),
@@ -86,7 +89,7 @@ export function layoutSorter(
   };
 }
 
-/** The wider end of a column that the rows of a line, and the tie between them, leave free. */
+/** Returns the free space at the wider end of a column, beside a commit's rows and the line that joins them. */
 function roomBeside(chips: readonly { x: number; w: number }[], left: number, right: number) {
   const before = Math.min(right, ...chips.map(({ x, w }) => x - w / 2)) - left;
   const after = right - Math.max(left, ...chips.map(({ x, w }) => x + w / 2));
@@ -94,7 +97,10 @@ function roomBeside(chips: readonly { x: number; w: number }[], left: number, ri
   return { w, isLeft: before >= after - 1 || w === right - left };
 }
 
-/** The rows of a line share their column. Where they would crowd it, those of one state are counted. */
+/**
+ * Lays out a commit's rows as chips, side by side within each column. If a column is too crowded, rows of the same state merge into one
+ * chip with a count.
+ */
 function chipsOf(rows: readonly SorterRow[], axis: KeyAxis, em: number) {
   const columnOf = ({ key }: SorterRow) =>
     axis.columns.findLast(({ startKey }) => startKey <= encodeRawKey(key));
@@ -120,12 +126,12 @@ function chipsOf(rows: readonly SorterRow[], axis: KeyAxis, em: number) {
   });
 }
 
-/** An account goes by its id, as in the SQL below it. */
+/** Returns a row's label. An account is named by its id, as in the SQL shown below the picture. */
 export function rowName(key: string): string {
   return tableOfKey(key) === ACCOUNTS.id ? `id ${accountNumber(key)}` : shortKey(key);
 }
 
-/** From the longest to the shortest. */
+/** Returns alternative labels for a row, from the longest to the shortest. */
 function labelsOf({ key, count, amount, state }: SorterRow): string[] {
   const name = count > 1 ? say.sorter.rows(count) : rowName(key);
   const change = amount === null ? '' : `${amount < 0 ? '−' : '+'}${Math.abs(amount)}`;

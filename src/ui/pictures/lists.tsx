@@ -8,7 +8,7 @@ import { nameOf } from './drawing.tsx';
 import { statusOf } from './status.ts';
 import './lists.css';
 
-/** The Regions in key order, with their leaders. If the picture follows one key, they show their ranges and that key. */
+/** Lists the Regions in key order, with their leaders. If a key is `followed`, the list also shows each Region's range and marks that key. */
 export function RegionList({ frame, followed }: { frame: Frame; followed: string | null }) {
   const words = say.pictures.lists;
   const regions = upstreamRegions(frame.regions);

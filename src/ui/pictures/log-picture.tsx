@@ -9,13 +9,13 @@ import { useConcealed } from './use-concealed.ts';
 const KEY_PX = 20;
 const ROW_MAX_PX = 92;
 
-/** The Log by itself: a row for each store of a Region. */
+/** The stand-alone picture of a Region's Raft log, with a row for each store. */
 export function LogPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
   const { hasLabels } = sheet;
   const hidesTerms = useConcealed('terms');
   const hasKey = hasLabels && !hidesTerms;
   const told = hidesTerms ? toldTooEarly(picture) : undefined;
-  // Entries have one size of letter, so a wide picture is enlarged as a whole.
+  // Log entries have a fixed font size, so a wide picture is scaled up as a whole.
   const scale = Math.max(1, Math.min(sheet.w / 700, sheet.em / 12));
   const [w, h] = [sheet.w / scale, sheet.h / scale];
   const rowH = Math.min(

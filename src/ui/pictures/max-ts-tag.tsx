@@ -12,7 +12,7 @@ type Tag = NonNullable<ReturnType<typeof layoutTag>>;
 /** The width of the stores' names, in em. */
 const NAMES_EM = 5.6;
 
-/** A tag points at its timestamp from the left. One without a timestamp stands at the left edge. */
+/** Lays out a max-ts tag, which points at its timestamp from the left. A tag without a timestamp is placed at the left edge. */
 export function layoutTag(
   { tag, ts: clockTs }: Clock,
   x: (ts: Ts) => number,
@@ -25,7 +25,7 @@ export function layoutTag(
   const px = Math.max(11, 0.8 * em);
   const name = tag.ts === TS_ZERO ? words.none : words.tag(shortTs(tag.ts));
   const origin = `Region ${tag.region}, ${words.from[tag.from]}`;
-  // A clock that is behind its tag has its dial and its reading in the same row. A tall, narrow row has the tag below them.
+  // A clock that is behind its max ts shares its row with the tag. In a tall, narrow row, the tag goes below the clock's dial and reading.
   const isBelow = clockTs < tag.ts && sheetW <= 480 && rowH > 7 * em;
   const left = clockTs < tag.ts && !isBelow ? x(clockTs) + 12 * em : NAMES_EM * em + 3;
   const full = rowH > 2.9 * px ? [name, origin] : [`${name} · ${origin}`];
@@ -42,7 +42,7 @@ export function layoutTag(
   };
 }
 
-/** In a narrow row, the reading of a clock that is behind reaches its tag, and matters more. */
+/** True if the max-ts tag should be drawn. In a narrow row it gives way to the reading of a clock that is behind, which matters more. */
 export function isInView(tag: Tag | null, clockTs: Ts, readingEnd: number): tag is Tag {
   return tag !== null && tag.lines[0] !== '' && (tag.isBelow || clockTs >= tag.ts || readingEnd <= tag.x);
 }

@@ -27,7 +27,7 @@ export function ClusterOutline({ picture, sheet }: { picture: ClusterPicture; sh
   );
 }
 
-/** Labels stand left of the columns. */
+/** Returns the box for the Region columns, leaving room for labels on the left. */
 function columnsBox({ w, em, hasLabels }: Sheet, y: number, h: number): Rect {
   const left = hasLabels ? 6.4 * em : 0;
   return rect(left, y, w - left, h);
@@ -79,7 +79,10 @@ function Stores({ picture: { stores }, box }: { picture: ClusterPicture; box: Re
   });
 }
 
-/** Below the stores, depth is age: a column's surface is its Region's resolved ts, and the dark water is below the checkpoint. */
+/**
+ * A simplified resolved-ts view (tide) below the stores, with age increasing downwards. Each column is filled up to its Region's resolved
+ * ts, and is dark below the checkpoint.
+ */
 export function TideOutline({ picture, sheet }: { picture: TidePicture; sheet: Sheet }) {
   const { columns, checkpointAgeMs } = picture;
   const { h, em } = sheet;
@@ -150,7 +153,7 @@ export function TideOutline({ picture, sheet }: { picture: TidePicture; sheet: S
   );
 }
 
-/** A bar for the age of each view, and a group of bars for each streaming cluster. */
+/** A bar for the age of each materialized view, and a group of bars for each streaming cluster. */
 export function ViewsOutline({ picture: { clusters }, sheet }: { picture: ViewsPicture; sheet: Sheet }) {
   const { w, h, em, hasLabels } = sheet;
   const mostUs = Math.max(

@@ -18,7 +18,10 @@ type Inverse = UndoRow['inverses'][number];
 
 const ROWS_MAX = 5;
 
-/** Below two histories: the sum, and what the tool does about it. Undo has a card for each of its transactions, and the present one as SQL. */
+/**
+ * Shows the bank's sum and the recovery tool's progress, below the upstream and downstream histories. Undo has a card for each of its
+ * transactions, and shows the current one as SQL.
+ */
 export function RecoveryCards(props: Props) {
   const {
     picture: { way, undo, refusal },
@@ -89,7 +92,7 @@ function Sum({ picture: { sum, rightSum }, layout: { em, lineX }, box: { x, y, h
   );
 }
 
-/** An arrow from each commit that is taken back to the one before, or one from the last to the syncpoint. */
+/** Draws the rollback: an arrow from each undone commit to the one before, or a single arrow from the last commit to the syncpoint. */
 function WayBack({ picture: { way, undo }, layout: { commits, commitY, commitH, band, lineX, em } }: Props) {
   const later = commits.filter(({ isLater }) => isLater);
   const last = later.at(-1);
@@ -158,7 +161,7 @@ function Cards({ undo: { mode, inverses }, layout, box }: Props & { undo: UndoRo
   );
 }
 
-/** As many of its statements as have room. */
+/** Shows as many SQL statements of an undo transaction as fit. */
 function Sql({
   inverse: { rows, count, state },
   box: { x, y, w, h },

@@ -14,17 +14,20 @@ interface Props {
   readonly detail: 'zones' | 'messages';
 }
 
-/** A card's lines, and the place that it is about. */
+/** The lines of an explanatory card, and the point in the picture that the card refers to. */
 interface Note {
   readonly lines: readonly string[];
   readonly at: Point;
   readonly isMessage: boolean;
 }
 
-/** A narrow picture has its card above the zones, in this many em. */
+/** The height reserved for the card above the zones in a narrow picture, in em. */
 const CARD_ROOM_EM = 8.4;
 
-/** The ribbons with one card: the leader's table of zones, or what passes through the first other zone's agent. */
+/**
+ * The picture of log replication between zones, with one card: the leader's table of zones, or what passes through the agent of the first
+ * other zone.
+ */
 export function RelayDetails({ picture: measured, frame, sheet, detail }: Props) {
   const relaying = frame.replication?.relaying;
   const picture = relaying === undefined ? measured : withPresentWork(measured, relaying);
@@ -41,7 +44,7 @@ export function RelayDetails({ picture: measured, frame, sheet, detail }: Props)
   const lines = note?.lines ?? [];
   const cardW = Math.max(0, ...lines.map((line) => widthOf(line, em))) + 1.6 * em;
   const cardH = (0.8 + 1.35 * lines.length) * em;
-  // The zone's name stands at the right edge.
+  // Keep the envelope clear of the zone's name at the right edge.
   const envelopeMaxX = w - 3.6 * sheet.em - em;
   const corners = {
     zones: { x: (areas[0]?.w ?? 0) + 2 * em, y: h - 3 * em - cardH },
@@ -83,7 +86,7 @@ export function RelayDetails({ picture: measured, frame, sheet, detail }: Props)
   );
 }
 
-/** Ribbons and roles are those of the last second, so an agent that has only just begun is added. */
+/** Adds agents and log copies that have only just started, which the picture lacks because it is measured over the last second. */
 function withPresentWork(picture: Picture, { messages, reads }: RelayingRow): Picture {
   const agents = new Set([
     ...reads.map(({ store }) => store),
@@ -122,7 +125,7 @@ function zonesNote({ zones }: RelayingRow, picture: Picture, boxOf: BoxOf): Note
   return { lines: [words.table, ...rows], at: { x: x + w, y: y + 0.95 * h }, isMessage: false };
 }
 
-/** A read from disk comes first, and then the message with the most entries to pass on. */
+/** Returns the card about the agent's current work: a read from disk if there is one, else the message with the most entries to pass on. */
 function agentNote({ messages, reads }: RelayingRow, { zones }: Picture, boxOf: BoxOf): Note | undefined {
   const words = say.pictures.relay;
   const isInZone = (store: number) => zones[1]?.stores.some(({ id }) => id === store) === true;

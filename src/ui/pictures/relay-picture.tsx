@@ -10,10 +10,13 @@ import { Box, Drawing, nameOf, Text, widthOf } from './drawing.tsx';
 import type { Sheet } from '../base/sheet.ts';
 import { statusOf } from './status.ts';
 
-/** A ribbon of this rate is one `em` wide. The scale is fixed, so that two pictures can be compared. */
+/**
+ * The replication rate, in bytes per second, that is drawn as a ribbon 0.8 em wide. The scale is fixed, so that two pictures can be
+ * compared.
+ */
 const BYTES_PER_EM = 160_000;
 
-/** The leader's zone stands on the left. In the others, whoever relays or votes stands in front. */
+/** Lays out zones and stores, with the leader's zone on the left. In the other zones, the agent or a voter is placed nearest to the leader. */
 export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: Sheet, headEm = 1.7) {
   const [top, bottom] = hasLabels ? [headEm * em, h - 3 * em] : [0, h - 2.6 * em];
   const storeW = Math.min(5.6 * em, Math.max(w * 0.17, Math.min(3.8 * em, w * 0.2)));
@@ -26,7 +29,7 @@ export function layoutRelay({ zones }: Picture, { w, h, em, hasLabels }: Sheet, 
         : rect(w - storeW * 2.8, top + (index - 1) * farH, storeW * 2.8, farH - 4);
     const sorted = own.toSorted((a, b) => RANKS.indexOf(a.role) - RANKS.indexOf(b.role));
     const storeH = Math.min(2.7 * em, (area.h - 8) / Math.max(2, own.length) - 3);
-    // In a low picture, the leader makes room for the store below it.
+    // In a short picture, the leader's box shrinks to make room for the store below.
     const leaderH = clamp(area.h * 0.8 - storeH - 8, area.h * 0.2, area.h * 0.36);
     for (const [place, { id }] of sorted.entries()) {
       const down = (area.h - storeH - 10) * (own.length === 1 ? 0.5 : place / (own.length - 1));
@@ -49,13 +52,16 @@ interface Props {
   readonly sheet: Sheet;
   readonly title?: string;
   readonly against?: number | null;
-  /** The room above the zones. */
+  /** The space above the zones, in em. */
   readonly headEm?: number;
   readonly hasBill?: boolean;
   readonly children?: ReactNode;
 }
 
-/** A ribbon for each copy of the log: magenta ones cross zones and are billed. `against` is the bill to compare with. */
+/**
+ * Draws a ribbon for each stream of Raft log between stores; magenta ribbons cross zones and are billed. `against` is the monthly cost to
+ * compare with.
+ */
 export function RelayPicture({ picture, sheet, title, against, headEm, hasBill = true, children }: Props) {
   const { zones, copies, usdPerMonth } = picture;
   const { w, h, em } = sheet;
@@ -90,7 +96,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
       </Text>
       {zones.map(({ zone }, index) => {
         const area = areas[index] ?? rect(0, 0, 0, 0);
-        // In a small zone, the agent's ribbon runs through the place of the name.
+        // A small zone shows no name, because the agent's ribbon would run through it.
         const hasName = index === 0 || area.w > 12 * em || area.h > 6 * em;
         return (
           <g key={zone.id}>
@@ -147,7 +153,7 @@ export function RelayPicture({ picture, sheet, title, against, headEm, hasBill =
   );
 }
 
-/** From one zone to another. The bend ends at `gate`, before the far zones, so that no ribbon crosses a store. */
+/** Returns the path of a ribbon between zones. The bend ends at x = `gate`, before the far zones, so that no ribbon crosses a store. */
 function across(from: Rect, to: Rect, share: number, gate: number): string {
   const [x0, y0, y1] = [from.x + from.w, from.y + from.h * share, to.y + to.h / 2];
   if (to.x < from.x) return `M${from.x} ${from.y + from.h / 2}L${to.x + to.w} ${y1}`;

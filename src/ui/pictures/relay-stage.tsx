@@ -14,7 +14,7 @@ import type { Panes } from '../../scenario/library/staging.ts';
 import { RelayDetails } from './relay-details.tsx';
 import type { Compared } from '../subjects/sides.ts';
 
-/** This run beside the same run with the other way of replication. The leader can be dragged to another voter, and both follow. */
+/** Shows this run beside the same run with the other replication mode. The leader can be dragged to another voter, which affects both runs. */
 export function RelayStage({ picture: alone, compared }: { picture: Picture; compared: Compared | null }) {
   const { controller } = usePage();
   const { isPhone } = useVenue();
@@ -69,7 +69,7 @@ export function RelayStage({ picture: alone, compared }: { picture: Picture; com
   return <div className="subject-pair">{isRelayed ? [beside, own] : [own, beside]}</div>;
 }
 
-/** A lesson's ribbons count copies instead of dollars. A narrow page has two runs above each other. */
+/** The replication picture in a lesson, which counts log copies instead of dollars. A narrow page stacks the two runs. */
 export function LessonRibbons({
   picture,
   frame,

@@ -9,13 +9,13 @@ import type { Sheet } from '../base/sheet.ts';
 import type { Tone } from './drawing.tsx';
 import { statusOf } from './status.ts';
 
-/** A capture's bar is full with this many rows. */
+/** The number of waiting rows at which a capture's backlog bar is full. */
 const BACKLOG_FULL = 300;
 /** More rows than this wait only when something is wrong. */
 const BACKLOG_HIGH = 120;
 const STRIPES_MAX = 7;
 
-/** The tapes' extent, and the captures' boxes above them. */
+/** Returns the horizontal extent of the rows of arrived messages (tapes), and the captures' boxes above them. */
 export function layoutSink({ senders, targets }: Picture, { w, em, hasLabels }: Sheet) {
   const isWide = w > 40 * em;
   const left = !hasLabels ? 0 : (isWide ? 7.2 : 4) * em;
@@ -31,7 +31,7 @@ export function layoutSink({ senders, targets }: Picture, { w, em, hasLabels }: 
   };
 }
 
-/** What has arrived in a queue, a bucket or a database, oldest left. Magenta arrived twice. */
+/** Shows what has arrived in a queue, a bucket or a database, oldest on the left. Duplicates are magenta. */
 export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet }) {
   const { senders, targets } = picture;
   const { h, em, hasLabels, w } = sheet;
@@ -45,7 +45,7 @@ export function SinkPicture({ picture, sheet }: { picture: Picture; sheet: Sheet
   const tapesH = balances === null ? bottom - top : Math.min(4.6 * em, (bottom - top) * 0.42);
   const rowH = Math.min(tapesH / Math.max(1, tapes.length), 12 * em);
   const repeated = tapes.reduce((sum, { tape }) => sum + tape.repeated, 0);
-  // One key's changes are followed through the partitions that they should not have been spread over.
+  // If changes arrived out of order, highlight one key across the partitions over which it was wrongly spread.
   const followed =
     (only?.backwards ?? 0) > 0
       ? (tapes[0]?.tape.before.findLast(({ key }) => key !== '')?.key ?? null)

@@ -17,7 +17,7 @@ interface Props {
   readonly layout: SorterLayout;
 }
 
-/** The tide from inside one capture: each Region's water, and the commits that sink through the watermark and leave. */
+/** Shows one capture's sorter on the stage: each Region's resolved ts, and the commits that wait, pass the watermark and are sent. */
 export function SorterStage({ axis, layout: stage, frame, changefeed, staging, state }: RowProps) {
   const view = state.sorter;
   if (view === null) return null;
@@ -135,7 +135,7 @@ function Labels({
   );
 }
 
-/** How many rows wait. A wrong sum in the target matters more. */
+/** Shows how many rows wait in the sorter, or instead the target's sum if that is wrong. */
 function Figure({
   view: { depth },
   layout: { em, markY, hasShortLabels, hasStamps },
@@ -210,7 +210,7 @@ function Stream({
   );
 }
 
-/** A commit keeps its element when it leaves, so it glides down through the watermark. */
+/** Draws the waiting and the sent commits. A commit keeps its React key when it is sent, so that it slides down through the watermark. */
 function Lines({ view: { sent, held }, layout }: Props) {
   const { em, left, hasShortLabels, chipH, hasStamps } = layout;
   const [first] = layout.sent;

@@ -60,7 +60,7 @@ export function SpansPicture({ picture, sheet }: { picture: Picture; sheet: Shee
   );
 }
 
-/** Where both do not fit, who the owner is matters more than its load. */
+/** Returns a capture's role with its load in rows per second, or only the role if both do not fit. */
 function withLoad(office: string, rowsPerS: number, room: number, em: number): string {
   const choices = say.pictures.spans
     .load(count(rowsPerS))
@@ -76,7 +76,7 @@ interface ColumnProps {
   readonly em: number;
 }
 
-/** One span: who holds it, the rows on their way down, and its lag at the target. */
+/** One span's column: the capture that holds the span, the rows in flight to the target, and the lag at the target. */
 function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em }: ColumnProps) {
   const { startWords, endWords, table, holdings, isLate = false } = span;
   const words = say.pictures.spans;
@@ -110,7 +110,7 @@ function SpanColumn({ span, column, captures, layout: { lane, cell, target }, em
       {writers.map((row, index) => {
         const x = middle + (isShared ? (index - 0.5) * head.w * 0.5 : 0);
         const { inFlight = 0, health } = captures[row] ?? {};
-        // A capture's rows in flight are not told apart by span. A handful is ordinary.
+        // Rows in flight are counted per capture, not per span. A handful is normal, and is not drawn.
         const squares = Math.min(
           SQUARES_MAX,
           Math.ceil((inFlight - 8) / 8),
@@ -193,7 +193,7 @@ interface HeldProps {
   readonly em: number;
 }
 
-/** A span in a capture's lane. It is solid while that capture can write. */
+/** A span's box in a capture's lane, solid while that capture can write the span. */
 function Held({ holding, box, isShared, isFrozen, em }: HeldProps) {
   const isSolid = canWrite(holding);
   const solid = firstTrue({ accent: isShared, quiet: holding === 'stops' || isFrozen }, 'ink');

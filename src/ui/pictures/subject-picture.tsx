@@ -18,7 +18,7 @@ import { SpansPicture } from './spans-picture.tsx';
 import './drawing.css';
 import './subject.css';
 
-/** What a story is about: on the stage, in each half of Now break it, and as a thumbnail. It fills its parent. */
+/** The picture of a story's subject: on the stage, in each half of the "Now break it" screen, and as a thumbnail. It fills its parent. */
 export function SubjectPicture({ picture, hasLabels = true }: { picture: Picture; hasLabels?: boolean }) {
   return <Sized hasLabels={hasLabels}>{(sheet) => drawn(picture, sheet)}</Sized>;
 }

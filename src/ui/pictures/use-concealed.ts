@@ -2,7 +2,7 @@ import type { Spoiler } from '../../scenario/library/staging.ts';
 import { stagingOn } from '../state/composition.ts';
 import { useUi } from '../state/context.ts';
 
-/** Whether the open lesson leaves this out of its pictures, also of two that stand side by side. */
+/** True if the open lesson hides this spoiler from its pictures, including two pictures side by side. */
 export function useConcealed(spoiler: Spoiler): boolean {
   return useUi(
     (state) =>

@@ -7,7 +7,10 @@ import { layoutBetween, type HistoriesLayout } from './layout-histories.ts';
 
 const GLIDE_MS = 800;
 
-/** Each syncpoint rearranges the histories. In a lesson they glide there, so that the reader can follow the line. */
+/**
+ * Animates the layout of the histories picture when a new syncpoint rearranges it. Only lessons animate, so that the reader can follow the
+ * syncpoint's line.
+ */
 export function useGlide(layout: HistoriesLayout, syncpoint: Ts): HistoriesLayout {
   const isWanted = useUi((state) => !state.reducedMotion && framedLesson(state) !== null);
   const last = useRef({ layout, syncpoint });

@@ -5,16 +5,16 @@ import type { Reader } from './readers.ts';
 
 export interface PlacedReader {
   readonly reader: Reader;
-  /** Its share of the key axis, which no other reader has. */
+  /** The part of the key axis reserved for this reader alone. */
   readonly slot: Pick<Rect, 'x' | 'w'>;
   readonly pill: Rect;
-  /** The band of its zone. */
+  /** The box of the reader's zone. */
   readonly zone: Rect;
-  /** Between the stores of its zone and its pill: where the words of a read's way stand. */
+  /** The y of the labels on a read's path, between the zone's stores and the reader's pill. */
   readonly wordsY: number;
 }
 
-/** Readers share the key axis evenly, in the order of their keys. Each stands as near to its keys as its share allows. */
+/** Places the readers, which share the key axis evenly in the order of their keys. Each is as near to its keys as its share allows. */
 export function layoutReaders(
   readers: readonly Reader[],
   { layout, axis }: Pick<Scene, 'layout' | 'axis'>,
@@ -27,7 +27,7 @@ export function layoutReaders(
   };
 
   const slotW = header.w / readers.length;
-  // The Line of a stuck safe ts passes right of a pill.
+  // Leave room right of the reader's pill for the line from a stuck safe ts to its cause.
   const [w, h] = [
     Math.min(slotW - (slotW > 160 ? 22 : 4), Math.max(170, 280 * unit)),
     Math.round(Math.max(22, 30 * unit)),

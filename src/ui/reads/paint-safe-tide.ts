@@ -20,13 +20,16 @@ import type { SafeWater } from './safe-water.ts';
 import type { Ts } from '../../model/ts.ts';
 import { hatch } from '../base/canvas.ts';
 
-/** A column's water in pixels. A surface that it lacks is null. */
+/** A column's resolved ts and safe ts as y coordinates; null for a timestamp that the column lacks. */
 interface Levels extends SafeWater {
   readonly resolvedY: number | null;
   readonly safeY: number | null;
 }
 
-/** The light water is the leaders' resolved ts, and the dark water the safe ts of one reader's zone. A stale read under dark water is answered there. */
+/**
+ * Paints the resolved-ts view (tide) for reads: the light fill reaches the leaders' resolved ts, and the dark fill the safe ts of one
+ * reader's zone. A stale read within the dark fill is answered in that zone.
+ */
 export function paintSafeTide(context: PaintContext, depthUs: number, ease: Ease): void {
   const { layout, frame, state, axis, colours, now } = context;
   const box = layout.tide;
@@ -49,7 +52,7 @@ export function paintSafeTide(context: PaintContext, depthUs: number, ease: Ease
       return hold === null || water.safeY === null ? [] : [{ ...water, hold, y: water.safeY }];
     })
     .sort((a, b) => (a.replica?.ts ?? 0) - (b.replica?.ts ?? 0));
-  // One Line for each cause is enough.
+  // Draw only one line for each cause.
   const causes = stuck.filter(
     ({ hold }, i) => stuck.findIndex((other) => other.hold.names[0] === hold.names[0]) === i,
   );
@@ -82,7 +85,7 @@ function paintColumn(
   level(context, left, right, safeY, { colour: isStuck ? colours.accent : colours.deep, width: 2.2 });
 }
 
-/** The sea floor: below the GC safe point, at `y`, old versions may be gone. */
+/** Hatches the area below the GC safe point, at `y`, where old versions may be gone. */
 function paintCollected(context: PaintContext, box: Rect, y: number): void {
   const { ctx, colours } = context;
   const floor = { ...box, y, h: box.y + box.h - y };
@@ -95,7 +98,7 @@ function paintCollected(context: PaintContext, box: Rect, y: number): void {
   if (floor.h >= 20) write(context, say.reads.tide.collected, box.x + box.w - 24, y + 11, lettering);
 }
 
-/** The writes that a stuck safe ts does not cover. */
+/** Paints a dot for each acknowledged write that a stuck safe ts does not cover. */
 function paintUnvouched(context: PaintContext, waters: readonly Levels[], yOf: (us: number) => number): void {
   const { state, axis, colours, unit } = context;
   for (const each of state.journal?.writes ?? []) {
@@ -111,7 +114,7 @@ function paintUnvouched(context: PaintContext, waters: readonly Levels[], yOf: (
   }
 }
 
-/** The moment that the reader asks for, with its newest reads: filled where a replica answered alone. */
+/** Paints a line at the past moment that the reader asks for, with a dot for each of its newest reads: filled if a replica answered alone. */
 function paintStaleReads(
   context: PaintContext,
   box: Rect,
@@ -146,7 +149,7 @@ function paintStaleReads(
     writeIn(context, column, words.under, wordsY, { ...lettering, colour: colours.deep });
 }
 
-/** The safe ts stands still and the line of stale reads rises towards it. */
+/** Paints the time left until the line of stale reads reaches a safe ts that is stuck. */
 function paintTimeLeft(
   context: PaintContext,
   x: number,
@@ -183,7 +186,7 @@ function writeIn(
     write(context, words, x + w / 2, y, { ...lettering, align: 'center' });
 }
 
-/** The names stand in the margin in the order of their levels, and keep apart. */
+/** Paints the names of the levels (resolved ts, safe ts, stale reads) in the margin, in order and without overlap. */
 function paintNames(
   context: PaintContext,
   box: Rect,

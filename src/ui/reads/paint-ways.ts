@@ -20,10 +20,13 @@ import { readersAt } from './readers.ts';
 import { readToDraw, troubleWords } from './way.ts';
 
 const DASHES = [4, 3];
-/** An answer this large fills its pipe. */
+/** A response of at least this many bytes is drawn as a wide arrow. */
 const LARGE_BYTES = 4_000;
 
-/** One read of each reader: its request thin, a read index dashed, and its value as a pipe, which is magenta where it is paid for. */
+/**
+ * Paints the path of one read per reader: the request as a thin arrow, a read index dashed, and the response as a wide arrow, magenta if it
+ * crosses zones and is billed.
+ */
 export function paintWays(context: PaintContext): void {
   const { frame, state, axis, now } = context;
   for (const placed of layoutReaders(readersAt(frame, state.journal, now), context)) {
@@ -34,12 +37,12 @@ export function paintWays(context: PaintContext): void {
   }
 }
 
-/** A way has three tracks side by side: 0 for the value, 1 for the request, and 2 for an attempt that was refused. */
+/** Paints one read's path on three parallel tracks: 0 for the response, 1 for the request, and 2 for an attempt that was refused. */
 class WayPainter {
   private readonly colour: string;
-  /** The distance between two tracks. */
+  /** The distance between two parallel tracks of a read's path, in pixels. */
   private readonly pitch: number;
-  /** Track 0, at the pill and at the Region's cells. Both are right of the middle, where cells have no words. */
+  /** The x of track 0 at the reader's pill, and in `cellX` at the Region's cells. Both are right of the middle, where cells have no text. */
   private readonly pillX: number;
   private readonly cellX: number;
 
@@ -99,7 +102,7 @@ class WayPainter {
     return storesById(this.context.frame.stores).get(store)?.az !== this.placed.reader.az;
   }
 
-  /** From the pill to a store's cell, edge to edge. */
+  /** Returns the ends of a track from the reader's pill to a store's cell, edge to edge; null if the store has no row. */
   private between(store: StoreId, track: number): readonly [Point, Point] | null {
     const line = this.lineOf(store);
     if (line === undefined) return null;
@@ -118,7 +121,10 @@ class WayPainter {
     cross(this.context, ends[1]);
   }
 
-  /** A request that must leave a zone that is cut off ends at its edge. So does one for PD, which has no row here. */
+  /**
+   * Paints a request without an answer. It ends at the zone's edge if it must leave a zone that is cut off, or if it goes to PD, which has
+   * no row here.
+   */
   private unanswered(): void {
     const { context, placed, read } = this;
     const style = { colour: this.colour, dashes: DASHES };
@@ -180,7 +186,7 @@ class WayPainter {
       write(context, size, x, placed.wordsY - 4, lettering);
   }
 
-  /** Left of a track, as far as the reader's share of the axis has room. */
+  /** Writes a label left of a track, shortened or omitted to fit the reader's share of the axis. */
   private label(
     words: string,
     track: number,

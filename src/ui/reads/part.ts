@@ -1,4 +1,4 @@
-/** What the stage fetches for a run with readers. */
+/** The code that the stage loads on demand for a run with readers. */
 export { paintSafeTide } from './paint-safe-tide.ts';
 export { paintWays } from './paint-ways.ts';
 export { depthOfReads, readPlots } from './plots.ts';

@@ -29,7 +29,7 @@ import { quantile } from 'd3-array';
 
 const STEPS = [1, 1.5, 2, 3, 4, 6, 8];
 
-/** Deep enough for the moment that the shown reader asks for, and for the oldest safe ts in sight. */
+/** Returns the range of the age axis for reads: enough for the moment that the shown reader asks for, and for the oldest visible safe ts. */
 export function depthOfReads({ frame, state, now }: PaintContext, { from }: TimeWindow): number {
   const reader = shownReader(readersAt(frame, state.journal, now), state.reader);
   const ages = (reader?.history?.safeAges ?? []).flatMap(({ at, us }) => (at >= from && us > 0 ? us : []));
@@ -46,7 +46,10 @@ export function readPlots(context: PaintContext, axis: TimeAxis, depth: Scale, e
   return [latencyPlot(context, axis, readers, ease), ...age];
 }
 
-/** The history is a tenth of a second behind the frame. */
+/**
+ * Returns a reader's reads since `from`. The sampled history is a tenth of a second behind the frame, so the frame's newest reads are
+ * added.
+ */
 function readsOf({ history, ended }: Reader, from: number): ReadRow[] {
   const sampled = history?.reads ?? [];
   const newest = sampled.at(-1)?.until ?? -1;
@@ -55,13 +58,16 @@ function readsOf({ history, ended }: Reader, from: number): ReadRow[] {
   );
 }
 
-/** A dot for each read. Those beyond the scale stand at its top, and a long wait has a red band with its length. */
+/**
+ * The read latency plot, with a dot for each read. Reads beyond the scale are drawn at its top, and a long wait is a red band labelled with
+ * its length.
+ */
 function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Reader[], ease: Ease): Plot {
   const { layout, colours, state, unit } = context;
   const box = layout.latency;
   const silentUs = silentAfterUs(state.journal?.waitsUs ?? WAITS_US);
   const reads = readers.map((reader) => readsOf(reader, axis.window.from));
-  // A first read also asks for its route, and should not set the scale.
+  // Scale by the 90th percentile: a first read also looks up its route, and should not set the scale.
   const usual = reads.map(
     (own) =>
       quantile(
@@ -86,7 +92,7 @@ function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Re
   };
   const dots = (all: readonly ReadRow[], colour: string): PlotLayer => {
     const taken = all.map((read) => ({ at: read.until ?? read.at, value: tookUs(read) }));
-    // A slow read's dot stays inside the plot, but tells its whole time.
+    // A slow read's dot is clamped to the plot, but its tooltip gives the full latency.
     const samples = taken.map(({ at, value }) => ({ at, value: Math.min(0.99 * topUs, value) }));
     const describe = (dot: Sample) => describeAs(say.reads.chart.latency)(taken[samples.indexOf(dot)] ?? dot);
     return { is: 'dots', samples, describe, radius: Math.max(1.5, 2.1 * unit), colour, opacity: 0.6 };
@@ -116,7 +122,10 @@ function latencyPlot(context: PaintContext, axis: TimeAxis, readers: readonly Re
   };
 }
 
-/** Each reader has a strip of its own at the top for its times without an answer. `valueAt` gives its upper edge for 0, and its lower for 1. */
+/**
+ * Marks a reader's periods without an answer, in the reader's own strip at the top of the plot. `valueAt` gives the strip's upper edge for
+ * 0, and its lower edge for 1.
+ */
 function silenceLayers(
   context: PaintContext,
   axis: TimeAxis,
@@ -163,7 +172,10 @@ function titleNotes({ layout: { latency: box, header, isStacked }, colours }: Pa
   ];
 }
 
-/** The longest wait of those without an answer, and below it each other reader's usual latency. They keep apart. */
+/**
+ * Returns the large numbers beside the playhead, spaced apart: the longest wait of the unanswered readers, and below it each other reader's
+ * typical latency.
+ */
 function figures(
   context: PaintContext,
   axis: TimeAxis,
@@ -216,7 +228,7 @@ function figures(
   });
 }
 
-/** How old the safe ts of the reader's zone is, downwards from now, like the tide. */
+/** Plots the age of the safe ts in the reader's zone, with age increasing downwards as in the resolved-ts view (tide). */
 function agePlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale, reader: Reader): Plot {
   const { colours, layout, frame, unit, now } = context;
   const words = say.reads;
@@ -234,7 +246,7 @@ function agePlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale,
   const title = text(
     words.chart.age(zoneInSentence(frame, reader.az)),
     box.x + (layout.isCompact ? 6 : 10),
-    // The dashed line must not strike it through.
+    // Move the title if the dashed line would run through it.
     Math.abs(askedY - titleY) < 9 ? askedY - 10 : titleY,
     {
       ...{ colour: colours.deep, size: layout.isStacked ? 12 : 14, weight: 600, halo: colours.panel },
@@ -282,7 +294,7 @@ function agePlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale,
   };
 }
 
-/** If the safe ts stays where it is, stale reads end when it is as old as they are. */
+/** Projects when stale reads will stop working if the safe ts stays stuck: when its age reaches the reads' staleness. */
 function endLayers(
   { colours, now, layout }: PaintContext,
   { window }: TimeAxis,

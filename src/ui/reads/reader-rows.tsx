@@ -18,7 +18,7 @@ import type { Reader } from './readers.ts';
 import './reads.css';
 import { min } from 'd3-array';
 
-/** Readers as pills in their zones, and below the zones what a read of each takes and costs. */
+/** Shows the readers as pills in their zones, and below the zones each reader's latency and monthly cost. */
 export function ReaderRows(props: RowProps) {
   const { layout, frame, state } = props;
   const { header, readCosts } = layout;
@@ -58,7 +58,7 @@ function Pill({ reader, pill, frame, layout, lit }: RowProps & PlacedReader) {
   const [name, state] = [nameOf(reader, false), stateWords(reader)];
   const room = pill.w - 52 * layout.unit;
   const widthOf = (words: string) => textWidth(words, labelFont(14, layout.unit, 600));
-  // The state has a least width, so that the name does not change with every figure.
+  // The state text has a minimum width, so that the name does not change whenever the number does.
   const stateW = Math.max(widthOf('00.0 ms'), widthOf(state));
   const shownName = nameOf(reader, room < widthOf(name) + stateW);
   const left = room - widthOf(shownName);
@@ -89,7 +89,7 @@ function Costs({ placed, box, unit }: { placed: readonly PlacedReader[]; box: Re
   const words = say.reads.costs;
   const time = rect(0, box.y + 0.1 * box.h, box.x, 0.48 * box.h);
   const bill = rect(0, box.y + 0.62 * box.h, box.x, 0.38 * box.h);
-  // A reader that has fallen silent still sets the scale, or the fastest read would fill it.
+  // A reader that gets no more answers still sets the scale, or else the fastest read would fill the whole width.
   const usual = ({ typical, ended }: Reader) =>
     typical === null ? (min(ended, tookUs) ?? 0) : tookUs(typical);
   const slowestUs = Math.max(1, ...placed.map(({ reader }) => usual(reader)));
@@ -125,7 +125,7 @@ function Costs({ placed, box, unit }: { placed: readonly PlacedReader[]; box: Re
   );
 }
 
-/** The wait for a timestamp and the rest, as two bars on the scale of the slowest reader. */
+/** Two bars for a read's latency, the wait for a timestamp and the rest, on the scale of the slowest reader. */
 function Steps({ read, pxPerUs, unit }: { read: ReadRow; pxPerUs: number; unit: number }) {
   const { costs, way } = say.reads;
   const stampUs = (read.stampedAt ?? read.at) - read.at;
@@ -149,7 +149,7 @@ function Steps({ read, pxPerUs, unit }: { read: ReadRow; pxPerUs: number; unit: 
   );
 }
 
-/** A reader without answers has no bill worth comparing: it would look like the cheapest. */
+/** Shows a reader's monthly cost. A reader without answers shows none, since it would look like the cheapest. */
 function Bill({ reader: { typical, history }, isRoomy }: { reader: Reader; isRoomy: boolean }) {
   const rates = history?.rates ?? null;
   if (typical === null || rates === null) return <small>–</small>;

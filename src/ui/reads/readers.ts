@@ -7,20 +7,20 @@ import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 
-/** A read that ended longer ago says nothing of the present. */
+/** A read counts as recent for this long after it ends; older reads do not affect the reader's state. */
 const RECENT_US = 2 * US_PER_S;
-/** Few enough that the figure follows a change at once. */
+/** The number of recent reads whose median is the typical latency; small, so that the value follows a change at once. */
 const TYPICAL_OF = 5;
 const COLOURS = ['ink', 's3', 's4', 's2', 's6', 's5', 's1'] as const;
 
 /** A reader as the stage and the chart show it. */
 export interface Reader extends ReaderRow {
-  /** Its key in the palette. */
+  /** The reader's colour, as a key of the palette. */
   readonly colour: (typeof COLOURS)[number];
   readonly state: 'down' | 'paused' | 'early' | 'silent' | 'failing' | 'idle' | 'answered';
-  /** Those that have ended lately, oldest first. */
+  /** The reads that ended recently, oldest first. */
   readonly recent: readonly ReadRow[];
-  /** The one of median latency among the recent answers; null unless it is `answered`. */
+  /** The recent answered read of median latency; null unless the state is `answered`. */
   readonly typical: ReadRow | null;
   readonly history: ReaderHistory | undefined;
 }
@@ -53,7 +53,7 @@ function stateOf(
 ): Reader['state'] {
   const newest = recent.at(-1);
   if (startsAt !== null && open === null) return 'early';
-  // One that has waited in vain and tries again is silent; one that is turned down at once is failing.
+  // A reader that waited in vain and tries again is `silent`; a reader that is refused at once is `failing`.
   if (newest?.trouble && !(isSilent && tookUs(newest) > RECENT_US)) return 'failing';
   if (isSilent) return 'silent';
   return newest === undefined ? 'idle' : 'answered';
@@ -63,7 +63,7 @@ export function tookUs({ at, until }: ReadRow): number {
   return (until ?? at) - at;
 }
 
-/** It has only just ended, so the stage still looks as it did then. */
+/** True if the read has only just ended, so that the stage still looks as it did during the read. */
 export function isLatest({ until }: ReadRow, now: SimTime): boolean {
   return now - (until ?? now) < RECENT_US / 4;
 }
@@ -72,7 +72,7 @@ export function isUnanswered({ state }: Reader): boolean {
   return state === 'silent' || state === 'failing';
 }
 
-/** The one whose zone the tide shows: the chosen one, else the first that reads the past. */
+/** Returns the reader whose zone the resolved-ts view (tide) shows: the chosen reader, else the first that does stale reads, else the first. */
 export function shownReader(readers: readonly Reader[], chosen: string | null): Reader | undefined {
   return (
     readers.find(({ id }) => id === chosen) ??
@@ -81,7 +81,10 @@ export function shownReader(readers: readonly Reader[], chosen: string | null): 
   );
 }
 
-/** How long ago the moment is that it asks for; null for a reader of the present. A bounded one goes as far back as it has to. */
+/**
+ * Returns how far in the past a reader reads; null if it reads the present. For bounded staleness, this is the age of a typical recent
+ * read.
+ */
 export function askedAgeUs({ stalenessUs, bounded, typical }: Reader): number | null {
   if (stalenessUs === 0) return null;
   return bounded ? (typical?.ageUs ?? null) : stalenessUs;

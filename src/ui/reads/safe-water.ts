@@ -11,12 +11,12 @@ import type { Hold } from '../causes/line.ts';
 import type { Column } from '../stage/key-axis.ts';
 import type { StageLayout } from '../stage/layout.ts';
 
-/** The two surfaces of one column. A bin has the lowest values of its Regions, so that one stuck Region shows. */
+/** The resolved ts and safe ts of one column. A column that bins several Regions has their lowest values, so that one stuck Region shows. */
 export interface SafeWater {
   readonly column: Column;
   /** The newest safe ts of any replica, which is the leader's resolved ts. */
   readonly resolvedTs: Ts;
-  /** The replica in the zone that is furthest behind; undefined if some Region has none there. */
+  /** The zone's replica with the oldest safe ts; undefined if some Region has no replica in the zone. */
   readonly replica: SafeTsRow | undefined;
 }
 
@@ -49,12 +49,12 @@ export function oldestInZone(frame: Frame, reader: ReaderRow): SafeTsRow | undef
   return frame.reads?.replicas.filter(isOwn).sort((a, b) => a.ts - b.ts)[0];
 }
 
-/** The Line of a safe ts that is stuck. */
+/** Returns the line from a stuck safe ts to its cause; null if the safe ts is not stuck. */
 export function holdOfSafeTs(frame: Frame, { cause }: SafeTsRow): Hold | null {
   return cause && holdOf(frame, cause);
 }
 
-/** The locks that hold a safe ts back; undefined while the tide is a changefeed's, which marks its own. */
+/** Returns the locks that hold a safe ts back; undefined while the resolved-ts view (tide) shows a changefeed, which marks its own locks. */
 export function locksToMark(frame: Frame, { showsReads }: StageLayout): Lock[] | undefined {
   if (!showsReads) return undefined;
   return (frame.reads?.replicas ?? []).flatMap((row) => holdOfSafeTs(frame, row)?.lock ?? []);

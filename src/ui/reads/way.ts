@@ -7,8 +7,8 @@ import { isLatest } from './readers.ts';
 import type { Reader } from './readers.ts';
 
 /**
- * The read whose way is drawn: one that is kept waiting, else a recent one that went wrong, else the newest. Of those it prefers the
- * Region `nearby`, or the drawing would jump from column to column with every read.
+ * Returns the read whose path is drawn: one that is kept waiting, else a recent one that went wrong, else the newest. Reads of the Regions
+ * in `nearby` are preferred, or the drawing would jump between columns with every read.
  */
 export function readToDraw(
   reader: Reader,
@@ -27,7 +27,7 @@ export function readToDraw(
   return candidates.findLast(({ region }) => nearby.includes(region)) ?? candidates.at(-1);
 }
 
-/** What a read that has no answer waits for, or has failed of. */
+/** Returns text that says what an unanswered read is waiting for, or why it failed. */
 export function troubleWords(
   { stampedAt, store, region, trouble, refusedBy }: ReadRow,
   reader: string,

@@ -17,7 +17,10 @@ function variantSeriesOf({ variant }: UiState): SeriesWindow | null {
   return variant?.stage === 'done' ? variant.sides.b.series : null;
 }
 
-/** The curves that were added to one plot. A variant is compared by its 99th percentile, so that is added too. */
+/**
+ * Returns the optional curves that are switched on for one plot. A variant run is compared by its p99 write latency, so that curve is added
+ * too.
+ */
 export function addedCurves({ state, colours }: PaintContext, plot: AddedCurve['plot']): AddedCurve[] {
   const { series, seriesOn } = state;
   const variant = variantSeriesOf(state);
@@ -26,7 +29,10 @@ export function addedCurves({ state, colours }: PaintContext, plot: AddedCurve['
   return curvesOnOffer(series, colours).filter((curve) => curve.plot === plot && isOn(curve.id));
 }
 
-/** Those curves up to the playhead, and the variant's dashed. The lag plot has the variant's checkpoint lag. */
+/**
+ * Returns the lines of a plot's optional curves up to the playhead, with those of a variant run dashed. The lag plot also gets the
+ * variant's checkpoint lag.
+ */
 export function addedLayers(
   context: PaintContext,
   plot: AddedCurve['plot'],
@@ -37,7 +43,7 @@ export function addedLayers(
   const lineOf = (of: SeriesWindow, { id, name, stroke }: Omit<AddedCurve, 'plot'>) => ({
     is: 'line' as const,
     ...stroke,
-    // A point stands for a short interval, which may hold a single write.
+    // The tooltip names the point's interval, because a bucket is short and may hold only a single write.
     describe: ({ at, value }: Sample) =>
       `${say.range.reading(name, formatDuration(value))}\n${rangeName({ from: at - of.bucketUs / 2, to: at + of.bucketUs / 2 })}`,
     bucketUs: of.bucketUs,
@@ -70,7 +76,7 @@ export function addedLayers(
   ];
 }
 
-/** The scale of a plot must reach its added curves. */
+/** Returns the highest value in the layers, which the plot's scale must reach. */
 export function highestOf(layers: readonly { readonly samples: readonly Sample[] }[]): number {
   return layers.reduce(
     (top, { samples }) => samples.reduce((most, { value }) => Math.max(most, value), top),
@@ -78,7 +84,7 @@ export function highestOf(layers: readonly { readonly samples: readonly Sample[]
   );
 }
 
-/** The names of the added curves in their colours, one below the other from `y`, as far as the plot has room. */
+/** Returns the legend of the optional curves: their names in their colours, stacked from `y` down, as many as fit. */
 export function addedKey(context: PaintContext, plot: AddedCurve['plot'], box: Rect, y: number): Shape[] {
   const { colours, state } = context;
   const names = addedCurves(context, plot).map(({ name, stroke }) => ({ name, colour: stroke.colour }));

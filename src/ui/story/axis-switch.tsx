@@ -4,7 +4,7 @@ import { leaveTradeOff } from '../state/trade-off.ts';
 import { say } from '../strings/index.ts';
 import { Switch } from '../widgets/switch.tsx';
 
-/** The chart shows this run over time, or many runs over a setting. */
+/** Switches the chart between this run over time, and many runs over the values of a setting. */
 export function AxisSwitch({ isTradeOff }: { isTradeOff: boolean }) {
   const page = usePage();
   const words = say.tradeOff;

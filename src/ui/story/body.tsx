@@ -13,7 +13,7 @@ const ImportedBoard = lazy(async () => ({
   default: (await import('../cluster/board/imported-board.tsx')).ImportedBoard,
 }));
 
-/** The stage, or the board that stands in its place. */
+/** The main area of the story view: the stage, or the board that replaces it. */
 export function Body({
   composed,
   ...props

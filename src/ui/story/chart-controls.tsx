@@ -35,14 +35,17 @@ const CurvesCard = late(async () => (await import('./curves-card.tsx')).CurvesCa
 const RangeButtons = late(async () => (await import('./range-controls.tsx')).RangeButtons);
 const SelectedFigures = late(async () => (await import('./range-controls.tsx')).SelectedFigures);
 
-/** An arrow key moves the playhead by this much of the viewer's time, in µs. */
+/** How far an arrow key moves the playhead, in µs of real playback time. */
 const KEY_STEP_US = 400_000;
-/** After a seek the two runs must catch up. Figures that are older than this would contradict the chart. */
+/**
+ * The most that the comparison of two runs may trail the playhead, as it does after a seek. Older numbers would contradict the chart, and
+ * are hidden.
+ */
 const STALE_US = 250_000;
-/** A closed experiment that falls this far behind the playhead says which stretch it covers. */
+/** When a finished comparison is this far behind the playhead, its heading names the time range that it covers. */
 const OUTDATED_US = 1_000_000;
 
-/** What is not painted of the chart: its timeline as a slider, the value under the pointer, its title, and figures or a legend below it. */
+/** The DOM parts of the painted chart: the timeline slider, the tooltip, the title, and a table or legend below. */
 export function ChartControls({
   painter,
   legend,
@@ -77,7 +80,8 @@ export function ChartControls({
         stepUs={KEY_STEP_US * scenario.rate}
         leavesFocus
         pickAt={(point, isTouch) => {
-          // A finger cannot hover, and a seek would take what followed the command off the chart.
+          // A tap on a command's line shows its name instead of seeking: touch has no hover, and a seek would remove what followed the
+          // command from the chart.
           const line = isTouch ? lineAt(point.x, reachOf(layout)) : null;
           return (
             pickOf(controller, state, painter, point) ?? (line === null ? undefined : () => pointAt(line))
@@ -133,7 +137,7 @@ export function ChartControls({
   );
 }
 
-/** What a click on a write or on a peak of the lag does; undefined elsewhere. */
+/** Returns the click handler for a write or a lag peak at this point; undefined elsewhere. */
 function pickOf(controller: Controller, state: UiState, painter: StagePainter, point: Point) {
   const [write, peak] = [painter.writeAt(point), painter.peakAt(point)];
   const ref = (peak && refTo.lag(peak)) ?? (write && refTo.write(write));
@@ -141,7 +145,7 @@ function pickOf(controller: Controller, state: UiState, painter: StagePainter, p
   return write?.op === 'txn' ? () => void controller.followTxnOf(write) : undefined;
 }
 
-/** What the chart's card offers to explain, between `from` and the playhead. */
+/** Returns the "explain" buttons of the chart's card: for the slowest write and the worst lag between `from` and the playhead. */
 function questionsOf(controller: Controller, state: UiState, from: SimTime, hasWrites: boolean) {
   return [
     hasWrites && {
@@ -170,7 +174,10 @@ function RangeControls({ layout, state: { range, zoom }, design, top }: RowProps
   );
 }
 
-/** A design beside its baseline; else the run with and without a click; else a legend, by default that of messages. */
+/**
+ * The area below the chart. It compares a design with its baseline, or else the run with and without the user's action, or else shows a
+ * legend, by default of messages.
+ */
 function Below({
   experiment,
   legend,
@@ -181,7 +188,8 @@ function Below({
     design !== null &&
     (design === 'partial-checkpoints' ||
       baselineOf(design, { ...scenario, commands: state.commands }) !== null);
-  // RawKV CDC has the usual verbs, whose cost has nothing to do with its baseline. But a path's text speaks of the baseline.
+  // RawKV CDC has the default verbs, whose cost is unrelated to its baseline, so an action's comparison wins. But not in a lesson path,
+  // whose text refers to the baseline.
   if (hasSides && (design !== 'rawkv-cdc' || state.screen.kind === 'path' || experiment === null))
     return <DesignTable state={state} />;
   return experiment === null ? (legend ?? <Legend />) : <Comparison experiment={experiment} {...props} />;

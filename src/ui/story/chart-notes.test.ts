@@ -28,7 +28,7 @@ test('a label changes sides or is left out, and is neither clipped nor on a titl
 });
 
 const PEN = contextWith();
-/** Two such letters are 22 px wide and 18 px high. */
+/** In this test lettering, two letters are 22 px wide and 18 px high. */
 const LETTERING = { colour: '', size: 20 };
 const PLOT = { box: UPPER, scale: linearScale(2), layers: [] };
 

@@ -11,15 +11,15 @@ import { titleRiseOf, type StageLayout } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
-/** Keeps the titles, keys and figures of the stage's chart apart. */
+/** Keeps the titles, legends and numbers of the stage's chart from overlapping. */
 
 const TITLE_H = 24;
 const CHEVRON_PX = 16;
 const GAP_PX = 6;
-/** With its margin. The button that clears a range is square. */
+/** The size of a range button, including its margin. The button that clears a range is square, `h` by `h`. */
 const RANGE_BUTTON = { w: 70, h: 30 };
 
-/** The chart's title is a button: above the first plot, or on a phone inside it. */
+/** Returns the text and position of the chart's title button: above the first plot, or inside that plot on a phone. */
 export function titleOf(layout: StageLayout) {
   const { chart, panels, latency, isStacked } = layout;
   const { x, y } = panels[0] ?? latency;
@@ -32,8 +32,8 @@ export function titleOf(layout: StageLayout) {
 }
 
 /**
- * Figures follow the playhead, which passes the titles early in a run. So a note that would lie on an earlier one moves to the right
- * of it. `boxes` are where all notes stand then.
+ * Moves each note that would overlap an earlier one to the right of it: the numbers follow the playhead, which passes the titles early in a
+ * run. The returned `boxes` are the final positions of all notes.
  */
 export function spaceNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]) {
   const boxes = layout.showsReads ? [] : [titleBox(pen, layout)];
@@ -48,7 +48,10 @@ export function spaceNotes(pen: Pen, layout: StageLayout, plots: readonly Plot[]
   return { plots: plots.map((plot): Plot => ({ ...plot, notes: plot.notes?.map(place) ?? [] })), boxes };
 }
 
-/** A label that would be clipped, or lie on a note or an earlier label, moves to the other side of its point. Without room there, it is left out. */
+/**
+ * Moves a label to the other side of its point if it would be clipped, or overlap a note or an earlier label. If it fits on neither side,
+ * it is dropped.
+ */
 export function fitLabels(pen: Pen, plot: Plot, axis: TimeAxis, notes: readonly Rect[]): Plot {
   const isInside = (x: number) => x >= plot.box.x && x <= plot.box.x + plot.box.w;
   const taken = [...notes];
@@ -66,7 +69,10 @@ export function fitLabels(pen: Pen, plot: Plot, axis: TimeAxis, notes: readonly 
   return { ...plot, layers: plot.layers.flatMap(fit) };
 }
 
-/** The corner of the first plot that the buttons of a range cover: one for a selection or a zoom, and two where they differ. */
+/**
+ * Returns the corner of the first plot that the range buttons cover: one zoom button for a selection or a zoom, and two if both exist and
+ * differ.
+ */
 export function rangeButtonBoxes({ layout, state: { range, zoom } }: PaintContext): Rect[] {
   if ((range ?? zoom) === null || layout.rangeButtons !== undefined) return [];
   const { x, y, w } = layout.panels[0] ?? layout.latency;

@@ -8,10 +8,10 @@ import { endOf } from '../chart/latency.ts';
 import type { Readout } from '../chart/readout.ts';
 import { say } from '../strings/index.ts';
 
-/** A tip stands below its point unless the chart has less room than this there. */
+/** A tooltip is shown below its point unless the chart has fewer than this many pixels there. */
 const TIP_PX = 54;
 
-/** What pointing at a write's dot shows. */
+/** Returns the tooltip text for a write's dot. */
 export function writeWords(write: WriteRow, now: SimTime): string {
   const words = say.range.write;
   const took = [
@@ -29,7 +29,7 @@ function fateOf(write: WriteRow, now: SimTime) {
   return hasFailed(write) ? 'failed' : 'answered';
 }
 
-/** A ring around the value under the pointer, and its words. They stay inside `box`. */
+/** A ring around the value under the pointer, and its tooltip, which stays inside `box`. */
 export function ReadoutTip({ readout: { x, y, words }, box }: { readout: Readout; box: Rect }) {
   const isBelow = y + TIP_PX < box.y + box.h;
   const translate = `${(-100 * (x - box.x)) / box.w}% ${isBelow ? '12px' : 'calc(-100% - 12px)'}`;

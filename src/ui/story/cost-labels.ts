@@ -13,9 +13,9 @@ import { silencesOf } from '../chart/silence.ts';
 import type { ChartId } from '../stage/layout.ts';
 import { columnOf } from './design-curves.ts';
 
-/** Chooses the labels of a plot. `cost-notes.ts` places them. */
+/** Chooses the labels that name the causes of a plot's outages and spikes. `cost-notes.ts` places them. */
 
-/** What a plot shows. */
+/** The metric that a plot shows. */
 export type Quantity = ChartId | 'reads';
 
 export interface Label {
@@ -33,10 +33,13 @@ interface Known {
   readonly series: SeriesWindow | null;
 }
 
-/** The teeth of what is at risk differ by up to this much. */
+/** The tolerance for normal variation between the sawtooth peaks of the data at risk. */
 const TEETH_US = 500_000;
 
-/** The costs that have raised a quantity, the greatest first. `place` counts the plots: each streaming cluster has one. */
+/**
+ * Returns the costs (outages and spikes) that have raised a plot's metric, the greatest first. `place` is the plot's index: each streaming
+ * cluster has its own plot.
+ */
 export function costsOn(quantity: Quantity, place: number, known: Known, frame: Frame, now: SimTime): Cost[] {
   const of = (kind: Cost['of']) =>
     greatestFirst((known.journal?.costs ?? []).filter((cost) => cost.of === kind));
@@ -59,7 +62,7 @@ export function costsOn(quantity: Quantity, place: number, known: Known, frame: 
   }
 }
 
-/** A label for each root. Many views or readers can wait for the same thing at once, which is told once. */
+/** Returns a label for each root cause. Many views or readers can wait for the same thing at once, which gets only one label. */
 export function labelsOf(costs: readonly Cost[], names: Pick<Frame, 'azs' | 'tables'>): Label[] {
   const all = costs.flatMap((cost) =>
     cost.causes.flatMap((cause) =>
@@ -76,9 +79,12 @@ export function labelsOf(costs: readonly Cost[], names: Pick<Frame, 'azs' | 'tab
   );
 }
 
-/** Cached timestamps, or a lack of writes, can hide a wait for a while. The label begins with the shade. */
+/**
+ * Returns the write outages within a gap in service. Each starts no earlier than the shaded gap, because cached timestamps or a lack of
+ * writes can hide a wait for a while.
+ */
 function outagesIn(silence: Stretch, outages: readonly Cost[]): Cost[] {
-  // A request that is only being finished is ordinary work.
+  // Skip waits whose main cause is a retry: finishing a request is ordinary work.
   const own = outages.filter(
     (cost) => isDuring(silence, cost) && cost.causes[0]?.says[0] !== 'cause.retrying',
   );
@@ -90,8 +96,8 @@ function outagesIn(silence: Stretch, outages: readonly Cost[]): Cost[] {
 }
 
 /**
- * Without a redo log, what is at risk saws up to a syncpoint interval above the usual lag. Only a failure that lifts it above
- * those teeth is its cause.
+ * True if a failure raised the data at risk above its normal peaks. Without a redo log, it is a sawtooth that rises up to a syncpoint
+ * interval above the normal lag.
  */
 function raisesRisk({ id, from, to, peak, causes: [main] }: Cost, { scenario, series }: Known): boolean {
   if (peak === null || main?.isFailure !== true) return false;

@@ -53,7 +53,10 @@ test('data at risk is labelled only where a failure lifts it above its teeth', (
   expect(isLabelled(spike(1, 3, ['cause.no-owner'], false), 4_000, syncpoints)).toBe(false);
 });
 
-/** In `LOWER`, a peak of 3 s stands at y = 450. The label 'pd-1 is down' is 88.5 px wide, with 3 px at each side. */
+/**
+ * Returns the cause labels of a test plot. In `LOWER`, a peak of 3 s is at y = 450. The label 'pd-1 is down' is 88.5 px wide, with 3 px at
+ * each side.
+ */
 function notesOn(costs: Cost[], parts: Sketch<PaintContext> = {}, taken: Rect[] = [], box = LOWER) {
   const context = contextWith({ state: { journal: journalWith({ costs }) }, ...parts });
   const notes = costNotes(context, AXIS, [{ box, scale: depthScale(4 * S, 4 * S), layers: [] }], taken);

@@ -18,7 +18,7 @@ const ROW_PX = 15;
 const PADDING_PX = 3;
 const PEAK_REACH_PX = 12;
 
-/** A place of the chart that opens the waterfall of a lag. */
+/** A clickable area of the chart that opens the waterfall of a lag spike. */
 export interface LagSpot {
   readonly box: Rect;
   readonly lag: LagId;
@@ -28,7 +28,7 @@ interface Placed extends Pick<Label, 'cost' | 'words'> {
   readonly box: Rect;
 }
 
-/** Writes its causes on each outage and each spike of lag, clear of what is `taken`. */
+/** Labels each outage and each lag spike with its causes, avoiding the boxes in `taken`. */
 export function costNotes(
   context: PaintContext,
   axis: TimeAxis,
@@ -59,10 +59,10 @@ export function costNotes(
     for (const cause of new Set(labels.map((label) => label.cause))) {
       const roots = labels.filter((label) => label.cause === cause);
       const fitting = roots.reduce<Placed[]>((some, label) => [...some, ...fit(label, some)], []);
-      // One of the failures that took a majority must not be blamed alone.
+      // Show all of a cause's labels or none: one of several failures that together cost a majority must not be blamed alone.
       if (fitting.length === roots.length) placed.push(...fitting);
     }
-    // What is at risk is another quantity, and the lag's peak does not lie on its curve.
+    // No peak dots on the data-at-risk plot: that is another metric, and the lag's peak is not on its curve.
     if (quantity === 'rpo') continue;
     for (const { id, peak } of new Set(labels.map(({ cost }) => cost))) {
       if (peak === null || peak.at < axis.window.from || peak.at > axis.window.to) continue;
@@ -72,7 +72,7 @@ export function costNotes(
         dots.push({ is: 'circles', points: [{ x, y }], radius: 3.5, colour: colours.accent });
     }
   }
-  // A halo would let the commands' lines through between the words.
+  // Put a solid panel behind each label: a halo would let the commands' lines show between the words.
   const shapes = placed.flatMap(({ words, box }) => [
     panel(box, 4, colours.panel),
     text(words, box.x + PADDING_PX, box.y + box.h / 2, lettering),
@@ -90,13 +90,16 @@ function quantityOf({ layout }: PaintContext, { box }: Plot): Quantity | null {
   return layout.chart === 'latency' ? 'lag' : layout.chart;
 }
 
-/** Beside the tide, the lag is that of the chosen changefeed, so a label says if it is about another. */
+/** Returns a cause label's text. The default lag plot shows the chosen changefeed, so a label about another changefeed names it. */
 function wordsOf({ cost: { of, id }, words }: Label, { layout, changefeed }: PaintContext): string {
   const isOther = of === 'changefeed' && layout.chart === 'latency' && id !== changefeed;
   return isOther && !words.startsWith(id) ? say.story.chart.of(id, words) : words;
 }
 
-/** The part of a plot between the peaks of the costs before and after one. A label above such a peak would read as its cause. */
+/**
+ * Returns the part of a plot where a cost's label may go: between the peaks of the previous and the next cost. A label above such a peak
+ * would read as that peak's cause.
+ */
 function roomOf(cost: Cost, all: readonly Cost[], plot: Rect, axis: TimeAxis): Rect {
   const peaksOf = (some: readonly Cost[]) => some.map(({ peak, to }) => xOf(axis, peak?.at ?? to));
   const others = all.filter(
@@ -107,7 +110,7 @@ function roomOf(cost: Cost, all: readonly Cost[], plot: Rect, axis: TimeAxis): R
   return { ...plot, x: left, w: right - left };
 }
 
-/** The highest free row. In it, a label begins with its cause, or else ends with its cost. */
+/** Finds a box for a label in the highest free row. The label starts where its cause starts, or else ends where its cost ends. */
 function placeOf(
   room: Rect,
   w: number,

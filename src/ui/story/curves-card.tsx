@@ -22,7 +22,7 @@ interface Question {
   readonly ask: () => Promise<void>;
 }
 
-/** The card leaves the labels of the chart's axis in view. */
+/** The gap beside the card, in pixels, that keeps the labels of the chart's axis visible. */
 const AXIS_PX = 56;
 
 interface Props extends CardPlace {
@@ -30,7 +30,7 @@ interface Props extends CardPlace {
   readonly questions: readonly Question[];
 }
 
-/** The figures of what the chart shows, and the curves that can be added to it. */
+/** A popup card with the metrics of the chart's visible range, and the optional curves that can be added. */
 export function CurvesCard({ design, questions, ...place }: Props) {
   const { store } = usePage();
   const colours = useColours();
@@ -91,7 +91,7 @@ export function CurvesCard({ design, questions, ...place }: Props) {
   );
 }
 
-/** The figures from the chart's left edge to the playhead. Selecting that range needs no drag. */
+/** The metrics from the chart's left edge to the playhead, with a button that selects this range without a drag. */
 function ShownFigures({ design, onSelect }: { design: DesignId | null; onSelect: () => void }) {
   const { controller, crashed } = usePage();
   const { from, to } = useUi((state) => {

@@ -16,23 +16,26 @@ import { titleRiseOf } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { highestOf } from './added-curves.ts';
 
-/** What the plots of all designs share: a curve for each side, with its figure beside the playhead. */
+/** Helpers shared by the plots of all designs: a curve for each compared run, with its current value beside the playhead. */
 
-/** The room of the chart's title. */
+/** The width reserved for the chart's title, in pixels. */
 const TITLE_PX = 150;
 
 export interface DesignCurve {
   readonly samples: readonly Sample[];
-  /** Samples that are further apart are not joined. */
+  /** Samples further apart than this are not joined by the line. */
   readonly gapUs?: number;
   readonly colour: string;
-  /** Null: it has no figure. */
+  /** The value and caption shown at the end of the curve; null for none. */
   readonly figure: { readonly words: string; readonly meaning: string } | null;
   readonly isFilled: boolean;
   readonly describe: (sample: Sample) => string;
 }
 
-/** A column from just before `from` up to `now`, each value at the start of its bucket, where it was sampled. */
+/**
+ * Returns a series' samples from just before `from` up to `now`, multiplied by `factor`. Each is at the start of its bucket, where it was
+ * sampled.
+ */
 export function columnOf(
   series: SeriesWindow | null,
   id: LineId,
@@ -49,7 +52,7 @@ export function columnOf(
   });
 }
 
-/** From 0 to a round value above all curves, and at least to `least`. */
+/** Returns a value axis from 0 to a round value above all curves and above `least`. */
 export function valuesOf(
   { layout, colours }: PaintContext,
   box: Rect,
@@ -90,7 +93,7 @@ function piecesOf(samples: readonly Sample[], gapUs: number): Sample[][] {
   return starts.map((start, i) => samples.slice(start, starts[i + 1]));
 }
 
-/** Each figure stands at the end of its curve, or as near to it as the others allow. */
+/** Places each curve's current value at the end of the curve, or as near as the other values allow. */
 export function curveFigures(
   context: PaintContext,
   axis: TimeAxis,
@@ -117,7 +120,7 @@ export function curveFigures(
   });
 }
 
-/** What the quantity means, right of the chart's title, where there is room. */
+/** Returns a note right of the chart's title that explains the plotted metric, if there is room. */
 export function keyNote(context: PaintContext, box: Rect, words: string): Shape[] {
   const { layout, colours, unit } = context;
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.paper } as const;

@@ -91,7 +91,7 @@ test.each([600, 1_500])(
     const { plot, parts } = drawn({ state: compared(side(1_500), side(lagMs)) });
     const name = say.designs.sides['no-failures'].short;
     const y = textsOf(plot.notes).find(({ colour }) => colour === 'ink3')?.y ?? NaN;
-    // The figure's letters are 18.9 px high, and those of the name, 18 px lower, 11.25 px.
+    // The value's letters are 18.9 px high, and those of the name, 18 px lower, 11.25 px.
     const box = { x: 408, y: y - 9.45, w: 0.55 * Math.max(5 * 21, name.length * 12.5), h: 9.45 + 18 + 5.625 };
     const near = Object.entries(box).map(([key, px]) => [key, expect.closeTo(px)]);
     expect(parts).toEqual([['chart:baseline', Object.fromEntries(near)]]);

@@ -29,21 +29,24 @@ type Chart = Exclude<ChartId, 'latency' | 'view-age'>;
 
 interface Quantity {
   readonly column: SeriesId;
-  /** From the column's unit to that of `format`. */
+  /** The factor from the column's unit to the unit that `format` takes. */
   readonly factor: number;
-  /** The figure of its present value. Without one, the newest sample stands for it. */
+  /** The metric that gives the current value. Without one, the newest sample is used. */
   readonly present?: FigureId;
   readonly least: number;
   readonly label: (value: number) => string;
   readonly format: (value: number) => string;
-  /** The format of a value that is pointed at. */
+  /** Formats a value for the tooltip. */
   readonly exact: (value: number) => string;
 }
 
-/** On a phone the title and the baseline's name stand inside the panel, above the curves. */
+/** The height reserved above the curves on a phone, where the title and the baseline's name are inside the panel. */
 const TITLE_LINE_PX = 19;
 
-/** Bytes for each write are measured over a second, and say nothing once no write was answered for that long. */
+/**
+ * The longest gap that a curve bridges. Bytes per write are measured over a second, and are meaningless once no write was answered for that
+ * long.
+ */
 const GAP_US = US_PER_S;
 
 const AGE = { factor: US_PER_MS, least: US_PER_S, label: seconds, format: tenths, exact: formatDuration };
@@ -60,7 +63,7 @@ const QUANTITIES: Readonly<Record<Chart, Quantity>> = {
   },
 };
 
-/** A design's quantity in its run, and in grey in its baseline. */
+/** Plots a design's main metric for its own run, and in grey for its baseline run. */
 export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, ease: Ease): Plot {
   const { state, colours, layout, now } = context;
   const quantity = QUANTITIES[chart];
@@ -101,14 +104,14 @@ export function designPlot(context: PaintContext, axis: TimeAxis, chart: Chart, 
   };
 }
 
-/** Lets a lesson point at the figure that ends the baseline's curve. */
+/** Registers the box of the value at the end of the baseline's curve, so that a lesson can point at it. */
 function nameBaseline(
   context: PaintContext,
   notes: readonly Shape[],
   baseline: DesignCurve | undefined,
 ): void {
   const { words, meaning } = baseline?.figure ?? {};
-  // The run's figure can have the same words, so the colour tells the two apart.
+  // The main run's value can have the same text, so compare the colour too.
   const isOfBaseline = (note: Text) =>
     note.words === meaning || (note.words === words && note.colour === baseline?.colour);
   const [top, bottom = top] = notes.flatMap((note) =>
@@ -121,7 +124,7 @@ function nameBaseline(
     ]);
 }
 
-/** A side's samples up to the playhead, and the value that stands at their end. */
+/** Returns the samples of one compared run up to the playhead, and the value to show at their end. */
 function lineOf(
   quantity: Quantity,
   series: SeriesWindow | null,
@@ -141,12 +144,12 @@ function lineOf(
   const figure = side.figures[quantity.present];
   if (figure === null) return { samples: measured, gapUs: Infinity, value: null };
   const value = figure * quantity.factor;
-  // What a disaster has cost stays, also once the moment of the disaster has left the chart.
+  // Keep showing the data that a disaster lost, even after the disaster has scrolled off the chart.
   const kept = side.frame.recovery === null ? [] : [{ at: measured.at(-1)?.at ?? from, value }];
   return { samples: [...measured, ...kept, { at: now, value }], gapUs: Infinity, value };
 }
 
-/** A phone has room neither for a name below each figure, nor for the table. */
+/** Names the baseline inside the plot on a phone, which has no room for a name below each value, nor for the table. */
 function baselineNote({ colours }: PaintContext, box: Rect, baseline: Side): Shape {
   const lettering = { colour: colours.ink2, size: 12, align: 'right', halo: colours.panel } as const;
   return text(say.designs.grey(nameOfSide(baseline, 'inSentence')), box.x + box.w - 8, box.y + 12, lettering);

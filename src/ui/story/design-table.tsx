@@ -7,7 +7,10 @@ import { canExplain, explainWorstLag } from '../state/explain.ts';
 import { tenths } from '../strings/format.ts';
 import { FigureName } from './figure-name.tsx';
 
-/** A design's figures beside those of its baseline: since the visitor's click, or else of the whole run. The baseline lacks the design, not the click. */
+/**
+ * A table of a design's metrics beside its baseline's: since the user's action, or else for the whole run. The baseline run lacks the
+ * design, but has the same action.
+ */
 export function DesignTable({ state }: { state: UiState }) {
   const { controller } = usePage();
   const compared = comparedNow(state);

@@ -1,4 +1,4 @@
-/** The name of a table's row. It is a button where its figure can be asked why. */
+/** The header of a table row. It is a button if the row's value can be explained. */
 export function FigureName(props: { name: string; question: string; ask: (() => Promise<void>) | null }) {
   const { name, question, ask } = props;
   return (

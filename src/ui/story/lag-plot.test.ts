@@ -33,7 +33,7 @@ const checkpoint = (atMs: number, ageMs: number) => ({
   periodUs: S,
 });
 
-/** A lag of 0 stands at y = 300, and each second is 50 px lower. */
+/** Returns a test lag plot, in which a lag of 0 is at y = 300, and each second is 50 px lower. */
 function plotOf(lags: LagCurve[], { state, ...rest }: Sketch<PaintContext> = {}) {
   const context = contextWith({ state: { journal: journalWith({ lags }), ...state }, ...rest });
   return lagPlot(context, AXIS, LOWER, depthScale(4 * S, 4 * S));

@@ -22,7 +22,7 @@ import { say } from '../strings/index.ts';
 import { addedKey, addedLayers } from './added-curves.ts';
 import { figureNotes, markLayers } from '../chart/stage-notes.ts';
 
-/** Steps of the checkpoint up to this share of the lag would only make its figure tremble during play. */
+/** During playback, checkpoint steps up to this fraction of the lag do not move the lag's label, which would only jitter. */
 const SMALL_TEETH = 0.2;
 
 export function curvesOf({ state }: PaintContext): readonly LagCurve[] {
@@ -34,7 +34,7 @@ export function worstLagIn(curve: LagCurve | undefined, from: SimTime, now: SimT
   return Math.max(present, ...(curve?.points ?? []).flatMap(({ at, us }) => (at >= from ? [us] : [])));
 }
 
-/** How far the changefeed is behind, downwards from now, like the tide. */
+/** Plots the changefeed's lag, increasing downwards as in the resolved-ts view (tide). */
 export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale: Scale): Plot {
   const { colours, changefeed, layout, unit } = context;
   const words = say.story.chart;
@@ -43,7 +43,7 @@ export function lagPlot(context: PaintContext, axis: TimeAxis, box: Rect, scale:
   const label = (us: number) => (us === 0 ? top : seconds(us));
   const values = { box, scale, grid: { tickPx: layout.isCompact ? 24 : 34, label, halo: colours.paper } };
   const curve = curveOf(curvesOf(context), changefeed);
-  // In a low plot the title takes the half that the curve leaves free.
+  // In a short plot the title goes into the half that the curve leaves free.
   const titleAt = axis.window.from + (axis.window.to - axis.window.from) / 8;
   const nearUs = curve?.points.find(({ at }) => at >= titleAt)?.us ?? 0;
   const isAtTop = layout.isStacked && yOf(values, nearUs) > box.y + box.h / 2;
@@ -94,7 +94,7 @@ function curveLayers(context: PaintContext, axis: TimeAxis, values: ValueAxis, c
   ];
 }
 
-/** The lag without the click, and the area that the click has added to it. */
+/** Draws the lag of the run without the user's action, and shades the lag that the action has added. */
 function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[]): PlotLayer[] {
   const { state, narrative, colours, changefeed } = context;
   const { experiment, episode } = state;
@@ -117,7 +117,7 @@ function twinLayers(context: PaintContext, axis: TimeAxis, own: readonly Sample[
   return [{ is: 'area', samples, base, colour: colours.accent, opacity: 0.16 }, dashed];
 }
 
-/** The deepest point since the click, once the curve has risen clear of it. */
+/** Marks the worst lag since the user's action, once the curve has recovered from it. */
 function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly Sample[]): PlotLayer[] {
   const { colours, state } = context;
   const worstUs = worstLagOf(context);
@@ -135,7 +135,7 @@ function worstLayers(context: PaintContext, values: ValueAxis, samples: readonly
   ];
 }
 
-/** The present lag, or what a disaster has lost. */
+/** Returns the label beside the playhead: the current lag, or how much a disaster has lost. */
 function figures(
   context: PaintContext,
   axis: TimeAxis,

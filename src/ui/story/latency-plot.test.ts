@@ -24,7 +24,7 @@ import { latenciesIn, latencyPlot } from './latency-plot.ts';
 
 const words = say.story.chart;
 
-/** With the usual median of 3 ms, the scale ends at 6 ms, and the median stands at y = 150. */
+/** Returns a test latency plot. With the default median of 3 ms, the scale ends at 6 ms, and the median is at y = 150. */
 function plotOf({ state, ...rest }: Sketch<PaintContext> = {}) {
   return latencyPlot(contextWith({ state: { journal: journalWith(), ...state }, ...rest }), AXIS, NO_EASING);
 }

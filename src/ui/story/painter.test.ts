@@ -22,7 +22,7 @@ import { StagePainter } from './painter.ts';
 
 const HEADER = rect(0, 10, 80, 20);
 
-/** Paints the chart alone at 4 s. A write of 3 ms stands at y = 150, and each millisecond is 33 px higher. */
+/** Paints the chart alone at 4 s. A write of 3 ms is at y = 150, and each millisecond is 33 px higher. */
 function painted(
   given: Sketch<UiState> = {},
   parts: Sketch<Scene['layout']> = {},

@@ -43,7 +43,7 @@ import { xOf } from '../chart/time-scale.ts';
 export type ReadsPart = typeof import('../reads/part.ts');
 export type TxnPart = typeof import('../transactions/part.ts');
 
-/** The parts that only some runs need. */
+/** The lazily loaded drawing modules that only some runs need. */
 export interface Fetched {
   readonly reads: ReadsPart | null;
   readonly txns: TxnPart | null;
@@ -52,19 +52,19 @@ export interface Fetched {
 const USUAL_LAG_US = 1_200_000;
 const LINE_REACH_PX = 12;
 
-/** How near a pointer must come to a dot or a line of the chart. */
+/** Returns how near, in pixels, a pointer must be to hit a dot or a line of the chart. */
 export function reachOf({ isStacked }: Scene['layout']): number {
   return isStacked ? 12 : 6;
 }
 
-/** Paints everything that moves on the stage and its chart. Between pictures it remembers only what makes motion smooth. */
+/** Paints everything that moves on the stage and its chart. Between paints it keeps only what animation and hit testing need. */
 export class StagePainter {
-  /** The time that the chart showed last. */
+  /** The time window that the chart showed in the last paint. */
   window: TimeWindow = { from: 0, to: 1 };
-  /** The Raft messages of the last picture. */
+  /** The Raft messages drawn in the last paint. */
   messages: readonly PaintedArrow[] = [];
   parts: PaintContext['parts'] = [];
-  /** The writes that were dots in the last picture, and where the latency plot stood. */
+  /** The writes drawn as dots in the last paint, and the latency plot that held them. */
   private dots: {
     readonly writes: readonly WriteRow[];
     readonly now: number;
@@ -72,7 +72,7 @@ export class StagePainter {
     readonly plot: Plot;
     readonly axis: TimeAxis;
   } | null = null;
-  /** The plots of the last picture. */
+  /** The plots drawn in the last paint. */
   private chart: { readonly plots: readonly Plot[]; readonly axis: TimeAxis } | null = null;
   private lagSpots: readonly LagSpot[] = [];
   private readonly arrows = new Arrows();
@@ -89,7 +89,7 @@ export class StagePainter {
   ): void {
     const { frame, cursor: now, playing, reducedMotion } = state;
     if (frame === null) return;
-    // A paused picture is exact, and so is each picture of a film.
+    // Ease only during playback: a paused frame must be exact, and so must each frame of a video.
     const ease = this.easing.after(
       playing && !reducedMotion && this.lastMs !== null ? wallMs - this.lastMs : null,
     );
@@ -158,7 +158,7 @@ export class StagePainter {
       .sort((a, b) => distanceOf(a) - distanceOf(b))[0];
   }
 
-  /** The value at a point of the stage: that of a write's dot, or else of a line. */
+  /** Returns the tooltip for a point of the stage: of a write's dot, or else of a line; null if neither is near. */
   readoutAt(point: Point): Readout | null {
     const [write, { dots, chart }] = [this.writeAt(point), this];
     if (write === undefined || dots === null)
@@ -172,7 +172,7 @@ export class StagePainter {
     return this.lagSpots.find(({ box }) => contains(box, point))?.lag;
   }
 
-  /** Returns how deep the followed write has sunk. */
+  /** Paints the resolved-ts view (tide), and returns the y of the followed write in it, or null. */
   private paintTide(context: PaintContext, depthUs: number, ease: Ease, txns: TxnPart | null): number | null {
     const { layout, axis, frame, narrative } = context;
     const { tide } = layout;
@@ -190,7 +190,10 @@ export class StagePainter {
   }
 }
 
-/** Their rings lie inside them, clear of the labels around. */
+/**
+ * Returns the parts of the stage that a lesson can point at. The boxes are inset, so that highlight rings stay clear of the labels around
+ * them.
+ */
 function partsOf({
   layout: { header, bands, tide, hasChart, isStacked, panels, latency, lag: lagPlotBox, chart: kind },
 }: Scene): PaintContext['parts'] {
@@ -205,14 +208,14 @@ function partsOf({
   );
 }
 
-/** The depth at which the tide shows the worst lag in sight. */
+/** Returns the range of the lag axis that fits the worst visible lag. */
 function depthOfLag(context: PaintContext, { from }: TimeWindow): number {
   const curve = curveOf(curvesOf(context), context.changefeed);
   const worstUs = Math.max(
     worstLagIn(curve, from, context.now),
     highestOf(addedLayers(context, 'lag', from)),
   );
-  // Until the first checkpoint the tide has the usual depth, or more.
+  // Until the first checkpoint, the lag axis has at least its default range.
   const hasCheckpoint = worstUs > 0 && curve?.checkpoint?.ts !== TS_ZERO;
   return depthFor(hasCheckpoint ? worstUs : Math.max(worstUs, USUAL_LAG_US));
 }

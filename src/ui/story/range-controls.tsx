@@ -43,12 +43,12 @@ export function RangeButtons({ box }: { box: Rect }) {
   );
 }
 
-/** The figures of the selected range beside those of the range before it. */
+/** A table of the selected time range's metrics, beside those of the range before it. */
 export function SelectedFigures({ range, ...topic }: RangeTopic & { range: TimeRange }) {
   const { controller } = usePage();
   const table = useUi((state) => state.rangeTable);
   const box = useRef<HTMLDivElement>(null);
-  // On a phone the table stands below the stage, which then scrolls.
+  // On a phone the table is below the stage, so scroll it into view.
   useEffect(() => {
     const body = box.current?.closest('.story-body');
     const hiddenPx =

@@ -75,7 +75,7 @@ export function Steps({ state, narrative }: { state: UiState; narrative: Narrati
   );
 }
 
-/** From sentence to sentence, as the arrow keys do. A run that was playing plays on from there. */
+/** Buttons that jump to the previous and next sentence, as the arrow keys do. A run that was playing continues from there. */
 export const BackAndNext = memo(function BackAndNext() {
   const { controller } = usePage();
   // A search for the next sentence takes several seeks, so a second click waits for it.

@@ -7,8 +7,8 @@ import type { UiState } from '../state/store.ts';
 import { useFlags } from '../transport/use-flags.ts';
 
 /**
- * Names a command's line only while it is pointed at, because a name that stayed would seem to explain what lies below it. The
- * keyboard points at the newest one.
+ * Shows a command's name only while its line in the chart is pointed at, because a permanent name would seem to explain what lies below it.
+ * Keyboard focus points at the newest command.
  */
 export function useCommandName({ marks, commands, cursor }: UiState, box: Rect, window: TimeWindow) {
   const [pointed, point] = useState<SimTime | 'newest' | null>(null);

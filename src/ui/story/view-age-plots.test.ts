@@ -22,7 +22,7 @@ import { viewAgePlots } from './view-age-plots.ts';
 
 const words = say.designs.charts['view-age'];
 
-/** Its views are named a, b, c and so on. */
+/** Returns a test streaming cluster whose materialized views are named a, b, c and so on. */
 function cluster(id: string, scope: 'global' | 'view', ...agesS: (number | null)[]) {
   const views = agesS.map((age, i) => ({ name: 'abcd'.charAt(i), ageUs: age === null ? null : age * S }));
   return sketch<StreamRow>({ id, params: { scope }, views });
@@ -35,7 +35,7 @@ function plotsOf(streams: StreamRow[], state: Sketch<UiState> = {}, isStacked = 
   const layout = { panels: [UPPER, LOWER], isStacked };
   return viewAgePlots(contextWith({ frame: { streams }, state, layout }), AXIS, NO_EASING);
 }
-/** The notes that follow the title and the key. */
+/** Returns the texts of the first plot's notes, after the title and the legend. */
 const figuresOf = (stream: StreamRow, state?: Sketch<UiState>) =>
   textsOf(plotsOf([stream], state)[0]?.notes)
     .slice(2)

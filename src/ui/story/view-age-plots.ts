@@ -24,7 +24,7 @@ interface Cluster {
   readonly isBaseline: boolean;
 }
 
-/** A panel for each streaming cluster, all on one scale. A single cluster has its baseline below it. */
+/** Returns a plot of view ages for each streaming cluster, all on one scale. A single cluster has its baseline below it. */
 export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: Ease): Plot[] {
   const { frame, state, layout, colours } = context;
   const baseline = comparedNow(state)?.baseline;
@@ -46,7 +46,7 @@ export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: Ease):
     if (cluster === undefined) return plot;
     const { id, params } = cluster.stream;
     const name = differInScope ? sentenceCase(say.designs.sides[params.scope].short) : id;
-    // On a phone the chart's title stands in the first panel.
+    // On a phone the chart's title is inside the first panel, so this name moves down.
     const title = text(name, box.x + 8, box.y + (layout.isStacked && i === 0 ? 28 : 12), {
       colour: colourOf(context, cluster),
       size: 12.5,
@@ -58,7 +58,7 @@ export function viewAgePlots(context: PaintContext, axis: TimeAxis, ease: Ease):
   });
 }
 
-/** Half of the panels stand above the timeline, and half below it. */
+/** Returns the boxes of `count` panels: half above the timeline, and half below it. */
 function boxesOf(halves: readonly Rect[], count: number): Rect[] {
   return halves.flatMap((half, which) => {
     const rows = which === 0 ? Math.ceil(count / 2) : Math.floor(count / 2);
@@ -72,7 +72,10 @@ function colourOf({ colours }: PaintContext, { stream, isBaseline }: Cluster): s
   return stream.params.scope === 'global' ? colours.warn : colours.deep;
 }
 
-/** The oldest of the views that no command has hit; and those that one has, unless all commit together. */
+/**
+ * Returns a cluster's age curves: one for the oldest of the materialized views that no command has affected, and one for the affected
+ * views, unless all views commit together.
+ */
 function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster): DesignCurve[] {
   const { state, now, colours } = context;
   const { stream, series, isBaseline } = cluster;
@@ -111,7 +114,10 @@ function curvesOf(context: PaintContext, { window }: TimeAxis, cluster: Cluster)
   ];
 }
 
-/** Views that commit apart differ in age, so a curve's figure is not that of them all. */
+/**
+ * Returns the caption of a curve of several views as "oldest of", because views that commit separately differ in age. A single view has its
+ * name.
+ */
 function labelOfOldest(views: readonly Pick<ViewRow, 'name'>[]): string {
   return views.length > 1 ? say.designs.charts['view-age'].oldest(views.length) : (views[0]?.name ?? '');
 }

@@ -5,14 +5,14 @@ import { usePage, useUi } from '../state/context.ts';
 import { tenths } from '../strings/format.ts';
 import { say, tellStory } from '../strings/index.ts';
 
-/** A shorter wait is over before it can be read. */
+/** A seek shows a waiting message only after this long; a shorter wait is over before the message can be read. */
 const NOTICED_MS = 300;
 
-/** Why the page has no sentence: a run is being opened, or a seek or an edit takes long. */
+/** A wait that replaces the story's sentence: a run is being opened, or a seek or an edit takes long. */
 export interface Wait {
   readonly kind: 'opening' | 'seeking';
   readonly words: string;
-  /** The wanted moment; null where there is no progress to show. */
+  /** The simulated time to reach; null if there is no progress to show. */
   readonly to: SimTime | null;
 }
 
@@ -27,7 +27,7 @@ export function useWait(): Wait | null {
   const isLong = useLasting(seekTo !== null);
   if (opening !== null) {
     const { scenario, to } = opening;
-    // A title is somebody's text, and must not end the mark that it stands in.
+    // A title is user text, so its `]` must not close the markup that the title is put into.
     const title = tellStory(scenario.id, scenario.title).replaceAll(']', '］');
     return to === 0
       ? { kind: 'opening', words: say.waiting.starting(title), to: null }
@@ -52,7 +52,7 @@ function useLasting(holds: boolean): boolean {
   return holds && hasLasted;
 }
 
-/** Stands in the place of the steps, so it covers nothing. */
+/** The progress bar of a wait. It replaces the steps under the sentence, so it covers nothing. */
 export function Progress({ wait: { kind, to } }: { wait: Wait }) {
   const { controller } = usePage();
   const at = useUi((state) => state.pendingSeek?.at ?? 0);

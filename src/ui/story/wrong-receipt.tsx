@@ -8,10 +8,13 @@ import { questionOf, receiptKindsFor, receiptOf, topicOf } from '../causes/recei
 import { usePage, useUi } from '../state/context.ts';
 
 const RECORDS = 8_000;
-/** A sum has its receipt above the accounts, and rows need the records of a whole run, which only "Now break it" keeps. */
+/**
+ * The kinds of receipt shown under the sentence. A sum's receipt is above the accounts instead, and rows need the records of a whole run,
+ * which only "Now break it" keeps.
+ */
 const TOPICS: ReadonlySet<string> = new Set(['read', 'swap', 'view']);
 
-/** The receipt of a wrong answer in the open run. It is looked for again when the run changes, or another check fails. */
+/** Shows the receipt of a wrong answer in the open run. It is looked up again when the run changes, or another check fails. */
 export function WrongReceipt({ failed }: { failed: string }) {
   const page = usePage();
   const scenario = useUi((state) => state.scenario);

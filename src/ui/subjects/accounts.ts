@@ -10,13 +10,13 @@ import { isUpstreamLost } from '../base/playable.ts';
 export interface AccountRow {
   readonly key: string;
   readonly balance: number;
-  /** What a transfer that is neither committed nor rolled back would change; null: no lock. */
+  /** The change of balance that an undecided transfer would make; null if the account has no lock. */
   readonly pending: number | null;
-  /** Its lock decides whether the transfer commits. */
+  /** Set if the account holds the primary lock, which decides whether the transfer commits. */
   readonly isPrimary?: true;
 }
 
-/** Somebody added all accounts up. */
+/** A client's read of all accounts, with their sum. */
 export interface SumRead {
   readonly at: SimTime;
   readonly client: string;
@@ -26,10 +26,10 @@ export interface SumRead {
 
 export interface AccountsPicture {
   readonly accounts: readonly AccountRow[];
-  /** What a reader would get now. */
+  /** The sum of all accounts that a reader would get now. */
   readonly sum: number;
   readonly reads: readonly SumRead[];
-  /** After a disaster or a switchover the accounts are those of the second cluster. */
+  /** The cluster whose accounts are shown: the downstream one after a disaster or a switchover. */
   readonly cluster: ClusterName;
 }
 
@@ -40,7 +40,7 @@ interface Lock {
   readonly asyncCommit: boolean;
 }
 
-/** What one cluster has of the accounts. */
+/** One cluster's account values and locks, rebuilt from the trace. */
 interface Ledger {
   readonly held: Map<string, { readonly ts: Ts; readonly value: string | null }>;
   readonly locks: Map<string, Lock>;
@@ -63,7 +63,10 @@ function enter({ held, locks, committed }: Ledger, event: TraceEvent): void {
   }
 }
 
-/** The primary decides. With async commit the locks have decided already, and the keys are committed in any order. */
+/**
+ * True if the lock's transaction is committed, which its primary key decides. With async commit the locks have decided already, so any
+ * committed key counts.
+ */
 function isCommitted({ startTs, primary, asyncCommit }: Lock, { committed }: Ledger): boolean {
   return committed.get(startTs)?.some((key) => asyncCommit || key === primary) === true;
 }
@@ -86,7 +89,7 @@ export function accountsAt(
     if (record.at > at) break;
     if (event.kind === 'txn.read') {
       const { keys, values } = event;
-      // Where the records begin in the middle of a run, what is read tells what was there.
+      // If the records begin in the middle of a run, reads supply the earlier balances.
       keys.forEach((key, i) => {
         if (cluster === 'upstream' && !held.has(key))
           held.set(key, { ts: event.startTs, value: values[i] ?? null });
@@ -106,10 +109,10 @@ export function accountsAt(
     const row = { key, balance: before, pending: after === null ? null : after - before };
     return [lock?.primary === key ? { ...row, isPrimary: true } : row];
   });
-  // Who moves money reads two accounts; only who reads all of them knows the sum.
+  // A transfer reads only two accounts; only a read of all accounts gives the sum.
   const sums = reads.filter(({ balances }) => balances.size >= accounts.length);
   const last = sums.at(-1);
-  // At the moment of a reader's answer the picture is what he got: writes may have gone on meanwhile.
+  // At the moment of a reader's answer, show the balances that the reader got, although writes may have changed them since.
   const shown =
     last?.at === at
       ? accounts.map((row) => ({ ...row, balance: last.balances.get(row.key) ?? row.balance }))
@@ -146,7 +149,7 @@ export function rollbackRecordsAt(records: readonly TraceRecord[], now: SimTime)
   return [...marked];
 }
 
-/** A read of several accounts and nothing else; empty for any other record. */
+/** Returns the record as a `SumRead` if it is a read of several accounts and nothing else; otherwise an empty array. */
 export function sumReadOf({ at, event }: TraceRecord): SumRead[] {
   if (event.kind !== 'txn.read' || event.keys.length < 2) return [];
   const balances = new Map<string, number>();
@@ -166,12 +169,12 @@ function leavesUpstream({ event }: TraceRecord): boolean {
 
 const sumOf = (balances: readonly number[]): number => balances.reduce((all, each) => all + each, 0);
 
-/** `t1_r0` is account 0. */
+/** Returns the account number in a key: `t1_r0` is account 0. */
 export function accountNumber(key: string): string {
   return /_r(\d+)$/.exec(key)?.[1] ?? key;
 }
 
-/** What a recovery could go back to, and forward to. */
+/** The timestamps that a recovery could roll back to (the syncpoint) and forward to (the redo log's resolved ts). */
 export interface RecoveryPoints {
   syncpoint?: Ts;
   redo?: Ts;

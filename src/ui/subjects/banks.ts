@@ -1,6 +1,6 @@
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 
-/** A range of accounts. */
+/** The range of account numbers that one bank workload uses. */
 export interface Bank {
   readonly first: number;
   readonly count: number;
@@ -15,7 +15,7 @@ export function banksOf({ workload }: ScenarioDoc): Bank[] {
   );
 }
 
-/** The number after the last account; 0 without a bank. */
+/** Returns the highest account number plus one; 0 without a bank. */
 export function accountsEndOf(scenario: ScenarioDoc): number {
   return Math.max(0, ...banksOf(scenario).map(({ first, count }) => first + count));
 }

@@ -8,24 +8,27 @@ import { keyAt } from './key.ts';
 
 const STORES_MAX = 5;
 const VERSIONS_MAX = 3;
-/** A clock that moves by less than this has only ticked. */
+/** The smallest move of a clock that counts as a jump rather than normal ticking. */
 const JUMP_MIN = 500 * LOGICAL_PER_TICK;
 
-/** A healthy store's cached timestamps are about a second old, and that is harmless while it does not lead. */
+/**
+ * How far a store that is not the leader may trail before it counts as behind. A healthy store's cached timestamps are about a second old,
+ * which is harmless while it does not lead.
+ */
 const CACHED_MAX = 1_500 * LOGICAL_PER_TICK;
 
-/** Whoever hands out timestamps: a member of PD, or a store. */
+/** The clock of a process that hands out timestamps: a member of PD, or a store. */
 export interface Clock {
   readonly process: ProcessId;
   readonly health: ProcessHealth;
-  /** It stamps the key's writes, or it is PD's leader. */
+  /** True if this process stamps the key's writes, or is PD's leader. */
   readonly leads: boolean;
   readonly ts: Ts;
-  /** It would hand out a timestamp that lies in the past. */
+  /** True if the clock would hand out a timestamp older than one already used. */
   readonly isBehind: boolean;
-  /** Where it stood before it last jumped ahead, on becoming leader or after a merge. */
+  /** The clock's value before it last jumped ahead, on becoming leader or after a merge; null if it has not jumped. */
   readonly jumpedFrom: Ts | null;
-  /** Only of a hybrid clock: how far that jump was, and what its replica of the key's Region knows. */
+  /** For a hybrid clock only: the size of its last jump. `tag` is the max ts known to the store's replica of the key's Region. */
   readonly jumpMs?: number;
   readonly tag?: {
     readonly store: StoreId;
@@ -39,11 +42,11 @@ export interface Clock {
 
 export interface ClocksPicture {
   readonly clocks: readonly Clock[];
-  /** Null: the picture is about PD's grants, not about one key. */
+  /** The key whose versions are shown; null if the picture is about PD's grants instead. */
   readonly key: string | null;
-  /** Timestamps up to here are used: by the key's versions, or by PD's grants. */
+  /** The highest timestamp used so far, by the key's versions or by PD's grants. */
   readonly pastTs: Ts;
-  /** The last few and the one that a read returns, in the order in which they were written. */
+  /** The key's last few versions and the version that a read returns, in the order in which they were written. */
   readonly versions: readonly { readonly value: string | null; readonly ts: Ts }[];
   /** What a read after the last write returned. */
   readonly read: { readonly value: string | null } | null;
@@ -106,9 +109,9 @@ function tagOf(peer: PeerRow | undefined): Pick<Clock, 'tag'> {
   return { tag: { store: peer.store, region: peer.region, ts: peer.maxTs, from: peer.maxTsFrom ?? 'log' } };
 }
 
-/** PD's largest grant, and for each store with a cache the place from which that last jumped. */
+/** Returns PD's largest granted timestamp, and for each store with a timestamp cache the value from which the cache last jumped. */
 function grantsIn(records: readonly TraceRecord[], frame: Frame): { granted: Ts; jumps: Map<StoreId, Ts> } {
-  // A cache is used oldest first, so after a gap in its grants a store still stands before that gap until it flushes.
+  // A timestamp cache is used oldest first, so after a gap in its grants a store stays before that gap until it flushes.
   const grants = new Map<ProcessId, { readonly newest: Ts; readonly oldest: Ts; readonly gapEnd: Ts }>();
   const jumps = new Map<StoreId, Ts>();
   let granted = TS_ZERO;

@@ -1,7 +1,7 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 
-/** A key holds v + 1 if it was put twice, and the read after that returned the second value. */
+/** Counts the keys of a counter workload, and how many hold v + 1: they were put twice, and the read after that returned the second value. */
 export function counterAt(
   records: readonly TraceRecord[],
   now: SimTime,

@@ -2,17 +2,20 @@ import type { DoneJob } from '../../model/catalogue.ts';
 import { tableOfKey } from '../../model/record-key.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 
-/** So many messages are kept on either side of the cut. */
+/** The number of messages kept on either side of the schema change. */
 const SIDE_MAX = 8;
 const PARTITIONS_MAX = 4;
 
-/** A message without the column, or with it. `early`: with it, although its row is older. `null`: NULL in place of its default. */
+/**
+ * How a message carries a newly added column: `without` it or `with` it. `early`: with it, although the row is older than the column.
+ * `null`: NULL in place of its default.
+ */
 export type Message = 'without' | 'with' | 'early' | 'null';
 
-/** The messages of one table around an ADD COLUMN. */
+/** One table's messages in each partition of a topic, before and after an ADD COLUMN. */
 export interface Partitions {
   readonly table: string;
-  /** Null before the first ADD COLUMN. */
+  /** The added column's name; null before the first ADD COLUMN. */
   readonly column: string | null;
   readonly tapes: readonly {
     readonly before: readonly Message[];
@@ -21,7 +24,10 @@ export interface Partitions {
   }[];
 }
 
-/** Around the first ADD COLUMN that a message got wrong, or else around the newest one that rows have followed. */
+/**
+ * Returns the partitions' messages around the first ADD COLUMN that a message got wrong, or else around the newest one that rows have
+ * followed.
+ */
 export function partitionsOf(
   count: number,
   jobs: readonly DoneJob[],

@@ -27,14 +27,15 @@ import { chosenChangefeed } from '../base/lookup.ts';
 const LANES_MAX = 4;
 const DOTS_MAX = 80;
 const GATES_MAX = 6;
-/** An open gate stays in the picture for so long after the checkpoint has passed it. */
+/** A completed schema change stays in the picture for this long after the checkpoint has passed it. */
 const OPEN_MS = 4_000;
-/** A job holds its lock for a few milliseconds, unless something is wrong. */
+/** A DDL job's lock older than this is shown as stuck. A job normally holds its lock for a few milliseconds. */
 const LOCK_US = 300_000;
 
 /**
- * A schema change at its commit ts. `closed`: the checkpoint has yet to reach it. `running`: it is sent. `open`: the target has it.
- * `skipped` and `twice` are damage. `refused`: a recovery cannot go back across it. `replayed`: redo apply has executed it.
+ * A schema change, drawn as a gate at its commit ts. `closed`: the checkpoint has yet to reach the change. `running`: it was sent to the
+ * target. `open`: the target has it. `skipped` and `twice` are violations. `refused`: a recovery cannot go back across it. `replayed`: redo
+ * apply has executed it.
  */
 export interface Gate {
   readonly verb: string;
@@ -42,7 +43,7 @@ export interface Gate {
   readonly ageMs: number;
   readonly is: 'closed' | 'running' | 'open' | 'skipped' | 'twice' | 'refused' | 'replayed';
   readonly runningUs: number | null;
-  /** The lane of its table. */
+  /** The index of the lane of the changed table. */
   readonly lane: number;
   readonly barsAll: boolean;
 }
@@ -51,18 +52,21 @@ export interface Gate {
 export type Dot = readonly [ageMs: number, handle: number, isWrong: boolean];
 
 export interface Lane {
-  /** Null once the table is dropped. */
+  /** The table as it is upstream; null once it is dropped. */
   readonly upstream: SqlTableRow | null;
-  /** Null where the target is no database, or lacks the table. */
+  /** The table as it is in the target; null if the target is not a database, or lacks the table. */
   readonly downstream: SqlTableRow | null;
   readonly name: string;
-  /** The changefeed's filter does not choose it. */
+  /** Set if the changefeed's filter excludes this table. */
   readonly isLeftOut?: true;
-  /** The age of its resolved ts; null while no capture pulls the table. */
+  /** The age of the table's resolved ts; null while no capture pulls the table. */
   readonly resolvedMs: number | null;
-  /** The changes that have not arrived, and those that went wrong. A sample, where there are many. */
+  /** The row changes that have not reached the target, and those that went wrong; a sample if there are many. */
   readonly dots: readonly Dot[];
-  /** Changes that are resolved and have not arrived; that arrived before an earlier schema change; that the checkpoint passed over. */
+  /**
+   * Counts of row changes. `waiting`: resolved, but not yet in the target. `early`: arrived before an earlier schema change. `lost`:
+   * missing although the checkpoint has passed them.
+   */
   readonly waiting: number;
   readonly early: number;
   readonly lost: number;
@@ -72,10 +76,10 @@ export interface GatePicture {
   readonly lanes: readonly Lane[];
   readonly gates: readonly Gate[];
   readonly checkpointMs: number | null;
-  /** The job table: the age of its resolved ts, and whether a lock holds that. */
+  /** The DDL job table: the age of its resolved ts, and whether a lock holds that ts back. */
   readonly jobs: { readonly resolvedMs: number | null; readonly isLocked: boolean };
   readonly target: Pick<TargetRow, 'process' | 'kind'> | null;
-  /** Of a topic; otherwise null. */
+  /** The topic's partitions if the target is a message broker; otherwise null. */
   readonly partitions: Partitions | null;
   readonly isPaused: boolean;
   readonly hasFailed?: true;
@@ -108,7 +112,8 @@ export function gateAt(frame: Frame, records: readonly TraceRecord[], chosen: st
   );
   const nowMs = pdNowMs(frame, frame.at);
   const ageOf = (ts: Ts) => Math.max(0, Math.round(nowMs - physicalMs(ts)));
-  // A check reports damage with the record of a checkpoint, a moment before the frame has it.
+  // Prefer the checkpoint in the trace: a check reports a violation together with that record, a moment before the frame has the
+  // checkpoint.
   const checkpoint =
     events.findLast((event) => event.kind === 'changefeed.checkpoint')?.checkpoint ??
     changefeed?.checkpointTs ??
@@ -144,7 +149,10 @@ export function gateAt(frame: Frame, records: readonly TraceRecord[], chosen: st
   };
 }
 
-/** A changefeed owes nothing from before its start or outside its range, so only a check can say that something is missing. */
+/**
+ * True if one of these checks has reported a violation. Only a check can say that data is missing, since a changefeed need not deliver
+ * anything from before its start or outside its range.
+ */
 function isViolated(events: readonly TraceEvent[], ...ids: readonly string[]): boolean {
   return events.some((event) => event.kind === 'check.violated' && ids.includes(event.check));
 }
@@ -173,7 +181,7 @@ function gateOf(
   };
 }
 
-/** What the newest recovery has made of the job, if it met it. */
+/** Returns whether the newest recovery was refused because of this DDL job, or replayed it; null if neither. */
 function inRecovery(job: DoneJob, events: readonly TraceEvent[]): 'refused' | 'replayed' | null {
   const at = events.findLastIndex(({ kind }) => kind === 'recovery.began' || kind === 'recovery.refused');
   const newest = events[at];
@@ -198,7 +206,7 @@ function laneOf(line: TableLine, known: Known): Lane {
   const { pending, early, lost } = changesOf(line, known);
   const dots = [pending, [...early, ...lost]].flatMap((changes, i) => {
     const step = Math.ceil(changes.length / DOTS_MAX);
-    // Chosen by their own timestamps, so that the same ones stay from frame to frame.
+    // Sample the changes by a hash of their timestamps, so that the same dots stay from frame to frame.
     return changes
       .filter(({ ts }) => hash32(String(ts)) % step === 0)
       .map(({ ts, key }): Dot => [ageOf(ts), parseRecordKey(key)?.handle ?? 0, i > 0]);
@@ -254,7 +262,7 @@ function changesOf(line: TableLine, { frame, catalogue, filter, events, checkpoi
     }
   }
   const missing = [...owed].flatMap(([id, change]) => (arrived.has(id) ? [] : [change]));
-  // After a disaster nothing is on its way any more.
+  // After a disaster no change is in flight any more, so every missing change is lost.
   if (frame.recovery !== null) return { pending: [], early, lost: missing };
   const isLosing = isViolated(events, 'tables-covered', 'target-completeness');
   return {

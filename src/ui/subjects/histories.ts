@@ -12,28 +12,28 @@ import { firstTrue } from '../base/first-true.ts';
 
 export interface HistoriesSubject {
   readonly is: 'histories';
-  /** Between two syncpoints. */
+  /** The time between two syncpoints. */
   readonly intervalUs: number;
-  /** Without one, commits have their number of rows instead of a sum. */
+  /** The bank's number of accounts and correct sum. If null, commits show their number of rows instead of a sum. */
   readonly bank: { readonly accounts: number; readonly sum: number } | null;
 }
 
 export interface UpstreamTxn {
   readonly ts: Ts;
   readonly state: 'whole' | 'torn' | 'missing';
-  /** For at most two of its rows, the downstream commit that brought it; null if none has. */
+  /** For at most two of the transaction's rows, the ts of the downstream commit that delivered the row; null for a row that has not arrived. */
   readonly arrivals: readonly (Ts | null)[];
 }
 
 export interface DownstreamCommit {
   readonly ts: Ts;
   readonly rows: number;
-  /** Null until all accounts are known. */
+  /** The sum of all accounts after this commit; null until all accounts are known. */
   readonly sum: number | null;
   readonly isUndone: boolean;
 }
 
-/** What is drawn of a longer list, and how many are left out. */
+/** The drawn items of a longer list, before and after the syncpoint, and how many are left out. */
 export interface Folded<T> {
   readonly before: readonly T[];
   readonly after: readonly T[];
@@ -42,14 +42,14 @@ export interface Folded<T> {
 
 /** Upstream's transactions and downstream's commits, on both sides of the newest syncpoint. */
 export interface Histories {
-  /** The last rows of the TSO map. */
+  /** The last rows of the TSO map, which pairs each syncpoint's upstream and downstream timestamps. */
   readonly pairs: readonly Pair[];
-  /** The next syncpoint, once upstream has passed it. */
+  /** The timestamp of the next syncpoint, once upstream has passed it; otherwise null. */
   readonly dueTs: Ts | null;
   readonly txns: Folded<UpstreamTxn>;
   readonly commits: Folded<DownstreamCommit>;
   readonly counts: Readonly<Record<UpstreamTxn['state'], number>>;
-  /** Rows that are on one side of the syncpoint upstream, and on the other downstream. */
+  /** The number of rows that are on one side of the syncpoint upstream, and on the other side downstream. */
   readonly crossing: number;
   readonly sum: number | null;
   readonly rightSum: number | null;
@@ -140,7 +140,7 @@ function toolOf(events: readonly TraceEvent[], undo: UndoRow | null) {
   };
 }
 
-/** A pair that is written again replaces the first. */
+/** Returns the syncpoints' timestamp pairs up to `upTo`. A pair that is written again replaces the first. */
 function pairsOf(events: readonly TraceEvent[], upTo: Ts): Pair[] {
   const written = events
     .filter((event) => event.kind === 'syncpoint.written')
@@ -157,7 +157,7 @@ function undoneFromIn(undo: UndoRow | null): number {
   );
 }
 
-/** In commit order, each row once: a commit may be proposed again. */
+/** Groups rows by commit ts, in order. Each row appears once, although a commit may be proposed again. */
 function byCommit(rows: readonly Row[]): [Ts, Row[]][] {
   return groups(rows, ({ ts }) => ts)
     .map(([ts, own]): [Ts, Row[]] => [
@@ -167,7 +167,10 @@ function byCommit(rows: readonly Row[]): [Ts, Row[]][] {
     .sort(([a], [b]) => a - b);
 }
 
-/** A row has arrived with the first commit of its key that is at least as new. The sink skips a version that a later one replaces. */
+/**
+ * Returns upstream's transactions with the arrival of each row: the first downstream commit of its key that is at least as new, since the
+ * sink skips a version that a later one replaces.
+ */
 function txnsOf(rows: readonly Row[], copies: readonly Row[]): UpstreamTxn[] {
   const byKey = group(copies, ({ key }) => key);
   return byCommit(rows.filter(({ cluster, sourceTs }) => cluster === 'upstream' && sourceTs === TS_ZERO)).map(
@@ -187,7 +190,10 @@ function txnsOf(rows: readonly Row[], copies: readonly Row[]): UpstreamTxn[] {
   );
 }
 
-/** Only those that copy upstream: a tool's and the application's own are no part of this history. */
+/**
+ * Returns the downstream commits that replicate upstream, with the bank's sum after each. Commits by a recovery tool or the application are
+ * left out.
+ */
 function commitsOf(rows: readonly Row[], accounts: number | undefined) {
   const balances = new Map<string, number>();
   let sum = 0;
@@ -202,7 +208,10 @@ function commitsOf(rows: readonly Row[], accounts: number | undefined) {
   });
 }
 
-/** The report knows which transactions were acknowledged. While a tool writes, its last sample is outdated. */
+/**
+ * Counts whole, torn and missing transactions. The recovery report is preferred, since it knows which were acknowledged; pass null while a
+ * tool writes, when the report is outdated.
+ */
 function countsOf(txns: readonly UpstreamTxn[], report: RecoveryReport | null): Histories['counts'] {
   const count = (wanted: UpstreamTxn['state']) => txns.filter(({ state }) => state === wanted).length;
   return {
@@ -212,7 +221,7 @@ function countsOf(txns: readonly UpstreamTxn[], report: RecoveryReport | null): 
   };
 }
 
-/** The newest, or those that undo is taking back. */
+/** Picks the downstream commits to draw: the newest, or those that undo is rolling back. */
 function foldCommits(
   commits: readonly DownstreamCommit[],
   { secondaryTs }: Pair,
@@ -229,7 +238,7 @@ function foldCommits(
   };
 }
 
-/** Torn transactions are kept first, then those of the commits that are drawn, then the newest. */
+/** Picks the upstream transactions to draw: torn ones first, then those of the drawn commits, then the newest. */
 function foldTxns(
   earlier: readonly UpstreamTxn[],
   later: readonly UpstreamTxn[],
@@ -246,7 +255,7 @@ function foldTxns(
   };
 }
 
-/** Of a larger one that is torn, a row that is there and one that is not. */
+/** Reduces a transaction to two rows for drawing. A torn transaction keeps one row that has arrived and one that has not. */
 function withTwoRows(txn: UpstreamTxn): UpstreamTxn {
   const { arrivals } = txn;
   if (arrivals.length <= 2) return txn;

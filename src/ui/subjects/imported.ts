@@ -7,9 +7,12 @@ import { rehearsesRestart, weightOf } from '../../scenario/document/imported.ts'
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
-/** What the sentence and the picture of an imported cluster share: the operator's names and numbers. */
+/** Helpers shared by the sentence and the picture of an imported cluster, which use the operator's real names and numbers. */
 
-/** The steps of the change in all: of the plan, or else what the leaving stores held. 0 where nothing is to change. */
+/**
+ * Returns the total number of steps in an imported cluster's change: from the plan, or else the replicas that the leaving stores held. 0 if
+ * nothing is to change.
+ */
 export function plannedOf(scenario: ScenarioDoc, { leaving }: ImportedCounts): number {
   const { rehearsal, cluster } = scenario;
   if (rehearsal === undefined) return leaving.reduce((sum, { had }) => sum + had, 0);
@@ -24,7 +27,7 @@ export function upstreamStores({ stores }: Frame): readonly StoreRow[] {
   return stores.filter(({ cluster }) => cluster === 'upstream');
 }
 
-/** `store 11` by its real id, or `new store 2` for the second one that has none. */
+/** Returns a store's name by its real id (`store 11`), or `new store 2` for the second store without a real id. */
 export function realStoreName({ cluster: { stores } }: ScenarioDoc, store: StoreId): string {
   const realId = stores[store - 1]?.realId;
   if (realId !== undefined) return say.map.storeName(realId);
@@ -36,7 +39,7 @@ export function realRegionName({ cluster }: ScenarioDoc, region: RegionId): stri
   return realId === undefined ? say.imported.newRegion(region) : `Region ${realId}`;
 }
 
-/** A text of the run, with stores and Regions as the operator knows them. Their names are the same in every language. */
+/** Replaces the simulated store and Region ids in a text with those of the imported cluster. The names are the same in every language. */
 export function withRealIds(words: string, scenario: ScenarioDoc): string {
   return words.replaceAll(/\b(store|Store|Region)[ -](\d+)\b/g, (_, kind: string, id: string) => {
     if (kind === 'Region') return realRegionName(scenario, Number(id));
@@ -45,7 +48,10 @@ export function withRealIds(words: string, scenario: ScenarioDoc): string {
   });
 }
 
-/** An outcome whose gaps name Regions as the operator knows them. Its sentences list ids, which `withRealIds` cannot find. */
+/**
+ * Returns the outcome with the imported cluster's real Region ids in its gaps. The outcome's sentences list bare ids, which `withRealIds`
+ * cannot find.
+ */
 export function withRealRegions(outcome: Outcome, { cluster }: ScenarioDoc): Outcome {
   const gaps = outcome.service.gaps.map((gap) => ({
     ...gap,

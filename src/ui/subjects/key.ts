@@ -2,7 +2,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 
-/** A write that its client was told of. `value` null: a delete. */
+/** A write that was acknowledged to its client. A null `value` is a delete. */
 export interface Version {
   readonly request: number;
   readonly at: SimTime;
@@ -13,7 +13,7 @@ export interface Version {
 export interface Answer {
   readonly request: number;
   readonly at: SimTime;
-  /** When it was asked. */
+  /** When the client sent the request. */
   readonly since: SimTime;
   readonly value: string | null;
 }
@@ -39,7 +39,7 @@ export function keyAt(records: readonly TraceRecord[], key: string, at: SimTime)
     const since = question?.at ?? record.at - event.latencyUs;
     const { request } = event;
     if (event.op === 'get') reads.push({ request, at: record.at, since, value: event.value });
-    // A swap that found something else has written nothing.
+    // A compare-and-swap that found another value has written nothing, and counts as a read.
     else if (event.op !== 'cas' || event.ts !== 0)
       versions.push({ request, at: record.at, ts: event.ts, value: question?.value ?? null });
     else reads.push({ request, at: record.at, since, value: event.value });

@@ -6,7 +6,7 @@ export const CLIENT_KINDS: readonly TraceKind[] = ['client.invoked', 'client.ack
 export const MERGE_KINDS = ['region.merge-committed', 'region.merge-rolled-back'] as const;
 const GRANT_KINDS: readonly TraceKind[] = ['tso.granted', 'ts.flushed'];
 
-/** What the endings of `story-answers.ts` read. */
+/** By story id, the kinds of trace record that the endings in `story-answers.ts` read. */
 export const ANSWER_KINDS: Readonly<Record<string, readonly TraceKind[] | undefined>> = {
   'h9-cas-order': CLIENT_KINDS,
   'one-batch-twice': CLIENT_KINDS,
@@ -63,7 +63,7 @@ const KINDS: Partial<Readonly<Record<Subject['is'], readonly TraceKind[]>>> = {
   ],
 };
 
-/** The records that a subject's picture needs besides the frame. */
+/** Returns the kinds of trace record that a subject's picture needs besides the frame. */
 export function kindsFor(subject: Subject): readonly TraceKind[] {
   if (subject.is === 'spans') return subject.isFenced ? ['sink.sent', 'raw.refused'] : [];
   if (subject.is === 'copies') return subject.isCounted ? CLIENT_KINDS : [];

@@ -2,7 +2,7 @@ import { rect } from '../base/geometry.ts';
 import type { Rect } from '../base/geometry.ts';
 import type { Sheet } from '../base/sheet.ts';
 
-/** Where the picture of spans has its parts, for whoever lays handles or notes over it. */
+/** Returns the positions of the spans picture's parts, also used to place click targets and notes over it. */
 export function layoutSpans(captures: number, columns: number, { w, h, em, hasLabels }: Sheet) {
   const left = hasLabels ? 6.2 * em : 0;
   const top = hasLabels ? 1.6 * em : 0;

@@ -7,7 +7,7 @@ import type { Entry, Replica, Told } from './replicas.ts';
 
 const INDEXES_MAX = 6;
 
-/** One index of one store's log. */
+/** One index of one store's Raft log: its entry, and any entry that was lost there. */
 export interface Slot {
   readonly index: number;
   readonly entry: Entry | null;
@@ -17,26 +17,29 @@ export interface Slot {
 export interface LogRow {
   readonly store: StoreId;
   readonly role: Replica['role'];
-  /** It has just passed entries on to its zone. */
+  /** Set if the store has just relayed entries within its zone. */
   readonly isAgent?: true;
   readonly last: number;
   readonly commit: number;
-  /** The last entry that it has applied, only while it is late with the next. */
+  /** The last index that the store has applied; set only while it is late in applying the next. */
   readonly appliedTo?: number;
-  /** One for each of the picture's indexes. */
+  /** The store's log slots, one for each of the picture's indexes. */
   readonly slots: readonly Slot[];
 }
 
-/** The Log: the few entries of a Region that matter, on each of its stores. */
+/** The data of the Raft log picture: the few entries of a Region that matter, on each of its stores. */
 export interface LogPicture {
   readonly region: RegionId;
-  /** The most telling first, so that a narrow drawing can leave out the end. */
+  /** The log indexes to show, the most informative first, so that a narrow drawing can drop the last ones. */
   readonly indexes: readonly number[];
   readonly rows: readonly LogRow[];
   readonly told: readonly Told[];
 }
 
-/** `line` is the entry that matters. It fixes the indexes, so that two runs show the same ones. `peers` say who applies late, and who relays. */
+/**
+ * Builds the Raft log picture of a Region at `at`. `line` is the index of the entry that matters; it fixes the indexes, so that two runs
+ * show the same ones. `peers` say which stores apply late, and which relay.
+ */
 export function logAt(
   records: readonly TraceRecord[],
   region: RegionId,
@@ -77,7 +80,10 @@ function around(index: number): number[] {
   return [0, -1, 1, -2, -3, 2].map((offset) => index + offset);
 }
 
-/** Adds where the slowest store has stopped applying, and the change of the Region that it lacks; or else the newest change. */
+/**
+ * Adds to `indexes` the index at which the slowest store has stopped applying, and the Region change that it lacks. If no store is late,
+ * adds the newest Region change.
+ */
 function withChanges(
   indexes: readonly number[],
   replicas: readonly Replica[],
@@ -92,7 +98,7 @@ function withChanges(
   return [changes.find((index) => index > applied) ?? applied + 1, applied, applied + 1, ...usual];
 }
 
-/** The first entry about which the stores differ, with its neighbours, and then the newest ones. */
+/** Returns the log indexes worth showing: the first at which the stores differ, with its neighbours, and then the newest ones. */
 function telling(replicas: readonly Replica[], oldest: number, newest: number): number[] {
   const last = Array.from({ length: INDEXES_MAX }, (_, back) => newest - back);
   for (let index = oldest; index <= newest; index++)
@@ -101,7 +107,7 @@ function telling(replicas: readonly Replica[], oldest: number, newest: number): 
 }
 
 function differs(replicas: readonly Replica[], index: number): boolean {
-  // A store has what is older than its first record, or than its snapshot.
+  // A store is assumed to have the entries that are older than its first record, or than its snapshot.
   const states = replicas.flatMap(({ entries, lost, last }) => {
     const entry = entries.get(index);
     if (entry === undefined) return index > last ? ['none'] : [];

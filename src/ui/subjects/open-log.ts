@@ -6,15 +6,18 @@ import type { TraceRecord } from '../../model/trace.ts';
 import type { RoundRow } from '../../model/waits.ts';
 import { regionsById, upstreamRegions } from '../base/lookup.ts';
 
-/** The Region whose cells stand open as its log, and the records that it is drawn from. */
+/** The Region whose cells on the stage are expanded into its Raft log, and the trace records that the log is drawn from. */
 export interface OpenLog {
   readonly region: RegionId;
-  /** When there was last a reason to show it. */
+  /** When there was last a reason to show this log. */
   readonly wantedAt: SimTime;
   readonly records: readonly TraceRecord[];
 }
 
-/** The Regions whose logs explain a wait, the oldest wait first: an entry lacks its majority, or a vote was refused for a log. */
+/**
+ * Returns the Regions whose Raft logs explain a wait, the oldest wait first: an entry lacks its majority, or a vote was refused because of
+ * the candidate's log.
+ */
 export function logsThatExplain({ rounds }: Frame): RegionId[] {
   const isAboutLogs = ({ what, answers }: RoundRow) =>
     what === 'commit' || answers.some(({ refusal }) => refusal === 'log');

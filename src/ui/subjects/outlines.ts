@@ -4,22 +4,25 @@ import type { Ts } from '../../model/ts.ts';
 import { known, pdNowMs } from '../base/timestamps.ts';
 import { upstreamRegions } from '../base/lookup.ts';
 
-/** The cluster, the tide and the views in outline: for thumbnails and Now break it, where the stage's own pictures have no room. */
+/**
+ * Simplified pictures of the cluster, the resolved ts and the materialized views, for thumbnails and the "Now break it" screen, where the
+ * stage's own pictures do not fit.
+ */
 
 const STORES_MAX = 9;
 const REGIONS_MAX = 32;
 
-/** `busy`: merging, receiving a snapshot or handing over its leadership. */
+/** A replica's state in the simplified cluster picture. `busy` means merging, receiving a snapshot or handing over leadership. */
 export type Cell = 'leader' | 'follower' | 'learner' | 'leaderless' | 'candidate' | 'busy' | 'none';
 
 export interface ClusterPicture {
   readonly stores: readonly {
     readonly id: number;
     readonly health: ProcessHealth;
-    /** A fault names it or its zone, or PD is emptying it. */
+    /** True if a fault affects the store or its zone, or PD is emptying the store. */
     readonly isTroubled: boolean;
     readonly cells: readonly Cell[];
-    /** Those of named transactions; absent without any. */
+    /** The locks of named transactions on this store; absent if there are none. */
     readonly locks?: readonly OutlinedLock[];
   }[];
 }

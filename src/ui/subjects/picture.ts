@@ -16,7 +16,10 @@ import type { Subject } from './subject.ts';
 export type Picture = ReturnType<typeof pictureOf>;
 export type PictureOf<Is extends Picture['is']> = Extract<Picture, { is: Is }>;
 
-/** `records` are those of `kindsFor(subject)`. They may reach beyond the frame. Without a `changefeed`, the first is drawn. */
+/**
+ * Returns the data of a subject's picture at a frame. `records` are of the kinds in `kindsFor(subject)`, and may reach beyond the frame.
+ * Without a `changefeed`, the first is drawn.
+ */
 export function pictureOf(
   subject: Subject,
   frame: Frame,
@@ -26,7 +29,7 @@ export function pictureOf(
   const { at } = frame;
   switch (subject.is) {
     case 'accounts': {
-      // Between two records nothing changes, and a reader's answer stands until the next one.
+      // Use the time of the last record: nothing changes between two records, and a reader's answer stays shown until the next record.
       const upTo = records.findLast((record) => record.at <= at)?.at ?? 0;
       const { reads, ...accounts } = accountsAt(records, upTo, subject.isDownstream);
       const rolledBack = accounts.cluster === 'upstream' ? rollbackRecordsAt(records, at) : [];

@@ -3,7 +3,7 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import { firstTrue } from '../base/first-true.ts';
 import { storeZones, upstreamRegions } from '../base/lookup.ts';
 
-/** A stream with less than this share of the largest one is a remnant of the last second. */
+/** A log stream smaller than this fraction of the largest is hidden, as a leftover of the last second's traffic. */
 const SHARE_MIN = 0.04;
 
 export interface RelayStore {
@@ -12,10 +12,10 @@ export interface RelayStore {
   readonly role: 'leader' | 'relay' | 'follower' | 'learner' | 'empty';
 }
 
-/** The way of the first Region's entries. */
+/** The route that the first Region's Raft entries take between stores and zones. */
 export interface RelayPicture {
   readonly region: RegionId;
-  /** The leader's zone comes first. */
+  /** The zones with their stores, the leader's zone first. */
   readonly zones: readonly { readonly zone: ZoneRow; readonly stores: readonly RelayStore[] }[];
   readonly copies: readonly (ReplicationRow['copies'][number] & { readonly isPaid: boolean })[];
   readonly usdPerMonth: number | null;
@@ -40,7 +40,7 @@ export function relayAt(frame: Frame): RelayPicture {
     )
     .map((copy) => ({ ...copy, isPaid: zoneOf(copy.from) !== zoneOf(copy.to) }));
   const leads = (store: StoreId) => store === region?.leader;
-  // The copies of a former leader, or of another Region's, would be counted on top and drawn as a follower's.
+  // Drop streams from a former leader or another Region's leader: they would be counted on top, and drawn as a follower's.
   const isReplaced = (from: StoreId, to: StoreId) =>
     !leads(from) && (leads(to) || recent.some((other) => other.to === to && other.from !== from));
   const relays = (id: StoreId) =>
@@ -51,7 +51,7 @@ export function relayAt(frame: Frame): RelayPicture {
     if (leads(store)) return 'leader';
     if (peer === undefined) return 'empty';
     if (peer.learner) return 'learner';
-    // The note outlasts the leader and the neighbours by a second.
+    // Check for a leader and a target: a peer's `relaying` note lasts a second longer than its leader and its neighbours.
     const hasTarget =
       recent.some(({ from }) => from === store) ||
       stores.some(({ id, az }) => id !== store && az === zoneOf(store) && isUp(id));

@@ -15,10 +15,10 @@ export interface Entry {
   readonly index: number;
   readonly term: number;
   readonly kind: EntryKind;
-  /** The first write that it carries; null if it has none, or the records begin after its proposal. */
+  /** The first write in the entry; null if the entry has none, or the records begin after its proposal. */
   readonly write: Write | null;
   readonly appendedAt: SimTime;
-  /** Null while it is only in memory. */
+  /** When the entry reached the disk; null while it is only in memory. */
   readonly onDiskAt: SimTime | null;
 }
 
@@ -32,7 +32,7 @@ export interface Replica {
   readonly lost: Map<number, Entry>;
 }
 
-/** A write that its client was told is done. */
+/** A write that was acknowledged to its client, with the index and term of its log entry. */
 export interface Told extends Write {
   readonly index: number;
   readonly term: number;
@@ -42,13 +42,13 @@ export interface Told extends Write {
 
 type Proposal = EventOf<'raw.proposed' | 'txn.prewrite-proposed' | 'txn.commit-proposed'>;
 
-/** Replays a Region's records up to `at` into the log of each of its stores, and what clients were told. */
+/** Replays a Region's trace records up to `at`, and returns each store's log and the acknowledged writes. */
 export function replicasAt(records: readonly TraceRecord[], region: RegionId, at: SimTime) {
   const past = records.filter((record) => record.at <= at);
   const proposals = past.flatMap(({ event }) =>
     isProposal(event) && event.region === region ? [event] : [],
   );
-  // Reversed, so that the first write of a batch stands for its entry.
+  // Reverse the proposals, so that the first write of a batch represents its log entry.
   const writes = new Map(proposals.toReversed().map((each) => [`${each.index}/${each.term}`, each]));
   const replicas = new Map<StoreId, Replica>();
   for (const record of past) {
@@ -71,7 +71,7 @@ export function replicasAt(records: readonly TraceRecord[], region: RegionId, at
   return { replicas, told: toldIn(past, proposals) };
 }
 
-/** What an entry does to its Region's range or peers, if anything. */
+/** Returns the change that an entry makes to its Region's range or peers; undefined for other entries. */
 export function changeOf(entry: Entry | null | undefined) {
   return REGION_CHANGES.find((change) => change === entry?.kind);
 }
@@ -88,7 +88,7 @@ function emptyReplica(): Replica {
   return { role: 'follower', last: 0, commit: 0, entries: new Map(), lost: new Map() };
 }
 
-/** What was only in memory goes with the power. */
+/** Applies a crash or a restart to a replica. A crash loses the entries that were only in memory. */
 function notePower(replica: Replica, isOn: boolean): void {
   replica.role = isOn ? 'follower' : 'down';
   const unsaved = [...replica.entries.values()].find(({ onDiskAt }) => onDiskAt === null);
@@ -128,7 +128,7 @@ function note(replica: Replica, { at, event }: TraceRecord): void {
     case 'raft.persisted':
       for (let index = event.index; ; index--) {
         const entry = replica.entries.get(index);
-        // A write that ends after its entry was overwritten says nothing of the new one.
+        // A disk write that completes after its entry was overwritten does not persist the new entry.
         if (entry?.onDiskAt !== null || entry.term > event.term) return;
         replica.entries.set(index, { ...entry, onDiskAt: at });
       }
@@ -150,7 +150,7 @@ function note(replica: Replica, { at, event }: TraceRecord): void {
   }
 }
 
-/** A request that was retried is answered for its last proposal. */
+/** Returns the acknowledged writes with their log entries. A request that was retried counts with its last proposal. */
 function toldIn(records: readonly TraceRecord[], proposals: readonly Proposal[]): Told[] {
   const byRequest = new Map(proposals.map((each) => [`${each.request}/${each.key}`, each]));
   return records.flatMap(({ at, event }) => {

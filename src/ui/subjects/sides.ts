@@ -6,22 +6,22 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { DesignId } from '../../scenario/library/designs.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 
-/** A run at a moment. */
+/** A run's scenario, frame and summary at one moment. */
 export interface Measured {
-  /** With the commands that it has now. */
+  /** The run's scenario, with the commands that the run has now. */
   readonly scenario: ScenarioDoc;
   readonly frame: Frame;
   readonly summary: Summary;
 }
 
-/** A design's run and its baseline, measured over the same stretch. */
+/** A design's run and its baseline run, measured over the same time range. */
 export interface Compared {
   readonly design: DesignId;
   readonly own: Measured;
   readonly baseline: (Measured & { readonly series: SeriesWindow }) | null;
 }
 
-/** What sets a side apart from the others. Strings have a name for each. */
+/** Identifies one side of a design's comparison by what sets it apart. The UI strings have a name for each. */
 export type SideId =
   | 'with-cdc'
   | 'without-cdc'
@@ -39,16 +39,16 @@ export type SideId =
   | 'agents'
   | 'leader';
 
-/** One column of a design's table. */
+/** One side of a design's comparison, which is one column of its table. */
 export interface Side extends Measured {
-  /** Null for a streaming cluster that only its id tells from another. */
+  /** What sets this side apart; null for a streaming cluster that differs from another only by its id. */
   readonly id: SideId | null;
   readonly stream: StreamSummary | null;
   readonly figures: FigureValues;
   readonly isBaseline: boolean;
 }
 
-/** The run first, then its baseline. Each streaming cluster is a side. */
+/** Returns the sides of a comparison: the run first, then its baseline. Each streaming cluster is a side of its own. */
 export function sidesOf({ design, own, baseline }: Compared): Side[] {
   const runs = [
     { ...own, isBaseline: false },
@@ -56,7 +56,8 @@ export function sidesOf({ design, own, baseline }: Compared): Side[] {
   ];
   if (design !== 'partial-checkpoints') {
     const ids = runs.map((run) => sideIdOf(design, run.scenario, run.frame.recovery?.way, run.isBaseline));
-    // The baseline also lacks the run's redo log, which may have held the sink back. Only beside redo does that go without saying.
+    // Say that the baseline also lacks the run's redo log, which may have held the sink back. That is obvious only when the run's side is
+    // named `redo`.
     if (ids[1] === 'undo' && ids[0] !== 'redo' && hasRedoLog(own.scenario)) ids[1] = 'undo-alone';
     return runs.map((run, i) => ({ ...run, id: ids[i] ?? null, stream: null, figures: run.summary.figures }));
   }
@@ -67,7 +68,7 @@ export function sidesOf({ design, own, baseline }: Compared): Side[] {
   return sides.map((side) => ({ ...side, id: differInScope ? side.stream.scope : null }));
 }
 
-/** `way` is how the run recovers. */
+/** Returns the id of a run's side in a design's comparison. `way` is the run's recovery method. */
 export function sideIdOf(
   design: Exclude<DesignId, 'partial-checkpoints'>,
   scenario: ScenarioDoc,
@@ -95,7 +96,7 @@ function methodOf(scenario: ScenarioDoc, way: string | null | undefined): SideId
     : 'unprepared';
 }
 
-/** Whether a command has slowed or failed a view, which makes the rest "the others". */
+/** True if a command has slowed or failed a materialized view; the remaining views are then called "the others". */
 export function hasTroubledView(sides: readonly Side[]): boolean {
   return sides.some(({ stream }) => stream?.views.some(({ isTroubled }) => isTroubled) === true);
 }

@@ -4,28 +4,31 @@ import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 import { lagUsOf } from '../base/lookup.ts';
 import { accountNumber } from './accounts.ts';
 
-/** So many tiles are kept on either side of a tape's cut. */
+/** The number of tiles kept on either side of the point at which a replay of duplicates began. */
 const SIDE_MAX = 18;
 const TAPES_MAX = 4;
 /** Duplicates that arrive within this time of each other belong to one replay. */
 const REPLAY_US = 1_500_000;
 
-/** A change in a partition, a data file, a transaction, or a watermark. */
+/** One item that arrived at a sink's target: a change in a partition, a data file, a transaction, or a watermark. */
 export interface Tile {
-  /** `original`: it arrives again later. `repeat`: all or some of its rows have arrived before. */
+  /** `original`: some of the tile's rows arrive again later. `repeat`: all or some of its rows have arrived before. */
   readonly is: 'new' | 'original' | 'repeat' | 'watermark';
-  /** The key of a change; '' for the others. */
+  /** The key of a change in a partition; '' for other tiles. */
   readonly key: string;
   readonly rows: number;
   readonly repeated: number;
 }
 
-/** What arrived in one partition, bucket or database. It is cut where the newest replay began, or else at its end. */
+/**
+ * The sequence of items that arrived in one partition, bucket or database. It is split into `before` and `after` where the newest replay of
+ * duplicates began, or else at its end.
+ */
 export interface Tape {
   readonly partition: number | null;
   readonly before: readonly Tile[];
   readonly after: readonly Tile[];
-  /** All rows on the tape, and those among them that came twice. */
+  /** The number of rows that arrived, of which `repeated` were duplicates. */
   readonly rows: number;
   readonly repeated: number;
 }
@@ -38,7 +41,7 @@ export interface SinkTarget extends Pick<TargetRow, 'process' | 'kind' | 'health
 }
 
 export interface SinkPicture {
-  /** `waiting`: rows in the sorter and in the sink. */
+  /** The captures. `waiting` counts a capture's rows in the sorter and in the sink. */
   readonly senders: readonly {
     readonly process: ProcessId;
     readonly health: ProcessHealth;
@@ -48,7 +51,7 @@ export interface SinkPicture {
   readonly targets: readonly SinkTarget[];
 }
 
-/** Draws as many targets as fit, with that of the chosen changefeed among them. */
+/** Returns the sink picture's data for as many targets as fit, including the chosen changefeed's. */
 export function sinkAt(frame: Frame, records: readonly TraceRecord[], chosen: string | null): SinkPicture {
   const end = Math.max(TAPES_MAX, frame.targets.findIndex(({ changefeed }) => changefeed === chosen) + 1);
   return {
@@ -77,7 +80,7 @@ export function sinkAt(frame: Frame, records: readonly TraceRecord[], chosen: st
 
 type Placed = { -readonly [Field in keyof Tile]: Tile[Field] } & { at: number; partition: number | null };
 
-/** A change that came before makes its tile a repeat, and the tile that first had it an original. */
+/** Records a change. If the change was seen before, its tile becomes a `repeat`, and the tile that first had it an `original`. */
 function noteChange(firsts: Map<string, Placed>, change: string, tile: Placed): void {
   const first = firsts.get(change);
   if (first === undefined) firsts.set(change, tile);
@@ -96,12 +99,12 @@ function tapesOf(records: readonly TraceRecord[], partitions: readonly (number |
     const partition = 'partition' in event && partitions[0] !== null ? event.partition : null;
     const blank = { at, partition, key: '', rows: 0, repeated: 0 };
     if (event.kind === 'queue.watermark') {
-      // Watermarks of an idle topic would push its changes out of sight.
+      // Keep only one of consecutive watermarks: those of an idle topic would push its changes out of view.
       const last = tiles.findLast((tile) => tile.partition === partition);
       if (partition !== null && last?.is !== 'watermark') tiles.push({ ...blank, is: 'watermark' });
     }
     for (const changes of groupsOf(event)) {
-      // An account's number explains its partition, so a tape of the whole topic has none.
+      // Label a change with its account number, which explains its partition; a row for the whole topic needs no labels.
       const key =
         event.kind === 'queue.appended' && partition !== null ? accountNumber(changes[0]?.[0] ?? '') : '';
       const tile: Placed = { ...blank, is: 'new', key, rows: changes.length };

@@ -9,18 +9,21 @@ import { maxTs, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { chosenChangefeed, deliveryOf } from '../base/lookup.ts';
 import { pdNowMs } from '../base/timestamps.ts';
 
-/** `stops`: told to stop, but its last rows are still on their way. `orphan`: the owner still counts on a dead capture. */
+/**
+ * A capture's relation to a span. `stops`: told to stop, but its last rows are still in flight. `orphan`: the capture is dead, but the
+ * owner still assigns the span to it.
+ */
 export type Holding = 'prepares' | 'writes' | 'stops' | 'orphan';
 
 export interface SpanColumn {
   readonly span: string;
   readonly startWords: string;
   readonly endWords: string;
-  /** Its table, in a document with tables. */
+  /** The name of the span's table, in a scenario with tables. */
   readonly table?: string;
-  /** For each capture, in their order; null where it does not have the span. */
+  /** Each capture's relation to this span, in the order of the captures; null if a capture does not have the span. */
   readonly holdings: readonly (Holding | null)[];
-  /** Likewise, the rows that the target has just refused as Fenced. Absent without any. */
+  /** For each capture, how many of its rows the target has just refused as Fenced. Absent if there are none. */
   readonly fenced?: readonly number[];
   /** How far the target is behind in this span; null where neither the owner nor a capture knows. */
   readonly lagUs: number | null;
@@ -33,11 +36,11 @@ export interface SpansPicture {
     readonly process: ProcessId;
     readonly health: ProcessHealth;
     readonly isOwner: boolean;
-    /** It takes no spans until it restarts. */
+    /** Set if the capture was drained, and takes no spans until it restarts. */
     readonly isDrained?: true;
-    /** Rows that it has sent, and that the target has not acknowledged. */
+    /** The rows that the capture has sent and the target has not yet acknowledged. */
     readonly inFlight: number;
-    /** The rows that it receives per second, of all changefeeds. Absent while there are none. */
+    /** The rows that the capture receives per second, over all changefeeds. Absent while there are none. */
     readonly rowsPerS?: number;
   }[];
   readonly columns: readonly SpanColumn[];
@@ -52,7 +55,10 @@ const HOLDINGS: Partial<Record<CaptureSpanRow['tableState'], Holding>> = {
   Stopping: 'stops',
 };
 
-/** Which capture has which span of a changefeed. Captures are asked too, because between two owners nobody else knows. */
+/**
+ * Returns which capture has which span of a changefeed. The captures' own state is used too, because nobody else knows while there is no
+ * owner.
+ */
 export function spansAt(
   frame: Frame,
   chosen: string | null = null,

@@ -6,34 +6,34 @@ import type { TraceFilter, TraceWindow } from '../../worker/protocol.ts';
 import type { HistoriesSubject } from './histories.ts';
 import { kindsFor } from './kinds.ts';
 
-/** A subject, with what its picture must be told. */
+/** What a story's picture shows, with the parameters that the picture needs. */
 export type Subject =
   | { readonly is: Exclude<SubjectId, 'clocks' | 'log' | 'histories' | 'copies' | 'accounts' | 'spans'> }
-  /** `isFenced`: the target refuses the writes of a span's former capture. */
+  /** The spans of a changefeed. With `isFenced`, the target refuses the writes of a span's former capture. */
   | { readonly is: 'spans'; readonly isFenced?: true }
-  /** Downstream's accounts are shown after a disaster, or with `isDownstream` throughout. */
+  /** A bank's accounts. Downstream's accounts are shown after a disaster, or with `isDownstream` throughout. */
   | { readonly is: 'accounts'; readonly isDownstream?: true }
   | HistoriesSubject
-  /** `isCounted`: every key is put twice, and must end with its second value. */
+  /** The keys upstream and their copies downstream. With `isCounted`, every key is put twice, and must end with its second value. */
   | { readonly is: 'copies'; readonly isCounted: boolean }
-  /** `key`: the one whose versions are shown; null: any. */
+  /** The timestamp clocks, with the versions of `key`; a null `key` shows PD's grants instead. */
   | { readonly is: 'clocks'; readonly key: string | null }
-  /** `line`: the entry that matters. */
+  /** A Region's Raft log. `line` is the index of the entry that matters. */
   | { readonly is: 'log'; readonly region: RegionId; readonly line: number | null; readonly isAlone?: true };
 
-/** Each question copies its records from the worker, so there is a limit. */
+/** The most records per trace query, limited because each query copies its records from the worker. */
 const RECORDS = 8_000;
 
 export type Ask = (filter: TraceFilter) => Promise<TraceWindow>;
 
 export function recordsFor(subject: Subject, before: SimTime, ask: Ask): Promise<readonly TraceRecord[]> {
   if (subject.is === 'histories') return apart(ask, before, kindsFor(subject));
-  // The gate shows which messages of a topic have a new column.
+  // The schema change picture needs message contents, to show which messages of a topic have a new column.
   const asking: Ask = subject.is === 'gate' ? (filter) => ask({ ...filter, cells: true }) : ask;
   return recordsOf(asking, before, kindsFor(subject), subject.is === 'log' ? subject.region : null);
 }
 
-/** The first kind is asked for by itself, so that it does not crowd out the rare ones. */
+/** Fetches trace records, with a separate query for the first kind, so that it does not crowd out the rare kinds. */
 async function apart(
   ask: Ask,
   before: SimTime,
@@ -45,7 +45,7 @@ async function apart(
   return both.flat().sort((a, b) => a.n - b.n);
 }
 
-/** Records of these kinds, of one Region if it is named, in order. */
+/** Fetches the trace records of these kinds, in order, limited to one Region if `region` is given. */
 export async function recordsOf(
   ask: Ask,
   before: SimTime,
@@ -57,7 +57,7 @@ export async function recordsOf(
       ? []
       : (await ask({ before, limit: RECORDS, kinds: wanted, region: of, process: null, text: '' })).records;
   if (region === null) return asked(kinds, null);
-  // What happens to a process or a client belongs to no Region.
+  // Process and client records belong to no Region, so fetch them separately.
   const isProcess = (kind: TraceKind) => /^(process|client)\./.test(kind);
   const own = await asked(
     kinds.filter((kind) => !isProcess(kind)),

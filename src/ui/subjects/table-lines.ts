@@ -3,14 +3,14 @@ import type { Table } from '../../model/table-row.ts';
 
 /** A table as its users think of it: TRUNCATE gives it another id and RENAME another name, and it stays the same table. */
 export interface TableLine {
-  /** Oldest first. */
+  /** The table's successive definitions, oldest first. */
   readonly definitions: readonly Table[];
-  /** The newest of them. */
+  /** The table's newest definition. */
   readonly table: Table;
   readonly jobs: readonly DoneJob[];
 }
 
-/** In the order in which they were created. Dropped tables are among them. */
+/** Returns the history of every table, including dropped ones, in the order of their creation. */
 export function tableLines({ initial, jobs }: Catalogue): readonly TableLine[] {
   const lines = initial.map((table): TableLine => ({ definitions: [table], table, jobs: [] }));
   for (const job of jobs) {

@@ -10,11 +10,11 @@ import { pdNowMs, tsMs } from '../base/timestamps.ts';
 import { shortTs } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
-/** How many colours tell transactions apart. The first is the accent. */
+/** The number of colours that distinguish transactions. The first is the accent colour. */
 export const TXN_COLOURS = 4;
-/** Of a workload's transactions, only the oldest that block are drawn. */
+/** The most workload transactions that are drawn; only the oldest that block others are chosen. */
 const BLOCKING_MAX = 3;
-/** Outside the stories of transactions, a younger lock would only flicker. */
+/** The minimum age of a lock that is drawn, except in stories about transactions: a younger lock would only flicker. */
 const NOTICED_MS = 300;
 
 /** A transaction on the stage. */
@@ -22,28 +22,28 @@ export interface DrawnTxn {
   readonly name: string | null;
   readonly startTs: Ts;
   readonly colour: number;
-  /** Absent once its client has finished with it, or has died. */
+  /** The transaction's state while it is open; undefined once its client has finished with it, or has died. */
   readonly open: OpenTxn | undefined;
   readonly life: TxnLife | undefined;
-  /** On all replicas, and those among them on leaders. */
+  /** The transaction's locks on all replicas. `leaderLocks` are those on leaders. */
   readonly locks: readonly LockRow[];
   readonly leaderLocks: readonly LockRow[];
-  /** `isDeadlock`: this request closed a cycle, and has failed. */
+  /** The transaction's wait for a lock, if any. `isDeadlock` means that the request closed a cycle, and has failed. */
   readonly wait: (LockWaitRow & { readonly isDeadlock: boolean }) | undefined;
-  /** The late Regions whose cause leads through one of its locks. */
+  /** The Regions whose resolved ts is held back by one of this transaction's locks. */
   readonly holds: readonly RegionId[];
 }
 
 export interface Cast {
   readonly lives: readonly TxnLife[];
   readonly followed: string | null;
-  /** In the order of their colours. */
+  /** The names of the named transactions, in the order of their colours. */
   readonly names: readonly string[];
-  /** Even a wait of a millisecond is drawn, and the oldest lock however young it is. */
+  /** If true, even a wait of a millisecond is drawn, and the oldest lock however young it is. */
   readonly showsAll: boolean;
 }
 
-/** The names that commands have begun, with `main` first. */
+/** Returns the names of the transactions that commands begin, with `main` first. */
 export function txnNamesOf(commands: readonly Action[], main: string | null): string[] {
   const names = commands.flatMap((command) => (command.do === 'txnBegin' ? [command.txn] : []));
   return [...new Set([...(main === null ? [] : [main]), ...names])];
@@ -53,7 +53,7 @@ export function colourOfTxn(name: string | null, names: readonly string[], nth =
   return (name !== null && names.includes(name) ? names.indexOf(name) : names.length + nth) % TXN_COLOURS;
 }
 
-/** The followed transaction, the named ones, and those that block or are blocked. */
+/** Returns the transactions to draw: the followed one, the named ones, and those that block or are blocked. */
 export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: Cast): DrawnTxn[] {
   if (frame.transactions === null) return [];
   const { open, locks, waits } = frame.transactions;
@@ -65,7 +65,7 @@ export function drawnTxns(frame: Frame, { lives, followed, names, showsAll }: Ca
     .map(({ startTs }) => startTs);
   const isOld = (ts: Ts) => pdNowMs(frame, frame.at) - tsMs(ts) >= NOTICED_MS;
   const isNoticed = (ts: Ts) => showsAll || chosen.includes(ts) || isOld(ts);
-  // The oldest lock is the one that the tide meets first.
+  // Oldest first: the oldest lock is the first to hold the resolved ts back.
   const owners = locks
     .filter(leads)
     .map(({ startTs }) => startTs)
@@ -100,14 +100,17 @@ function holdersOf({ regions }: Frame, locks: readonly LockRow[]): LockRow[] {
   });
 }
 
-/** The store refuses such a request at once. The cycle is shown until the victim's locks are gone. */
+/**
+ * Returns the lock wait that closed a deadlock cycle. The store refuses such a request at once, but the cycle is shown until the victim's
+ * locks are gone.
+ */
 function closingWaitOf(life: TxnLife | undefined, locks: readonly LockRow[]): DrawnTxn['wait'] {
   const wait = life?.waits.find(({ deadlockAt }) => deadlockAt !== null);
   if (life === undefined || wait === undefined || locks.length === 0) return undefined;
   return { startTs: life.startTs, key: wait.key, holderTs: wait.holderTs, isDeadlock: true };
 }
 
-/** Its name, or else what it does or its start ts. */
+/** Returns a transaction's title: its name, or else what it does, or its start ts. */
 export function titleOfTxn({ name, startTs, says }: Pick<TxnLife, 'name' | 'startTs' | 'says'>): string {
   if (name !== null) return name;
   return says?.[0] === 'bank.move' ? say.txn.transfer(says[2], says[3]) : `ts ${shortTs(startTs)}`;

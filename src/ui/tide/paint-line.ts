@@ -14,7 +14,7 @@ import type { Line } from '../stage/layout.ts';
 import type { PaintContext } from '../stage/scene.ts';
 import { say } from '../strings/index.ts';
 
-/** The strip at the tide's left edge in which its timestamps are written. */
+/** The width of the strip for timestamps at the left edge of the resolved-ts view (tide). */
 export const STAMP_PX = 108;
 
 interface Start {
@@ -23,8 +23,8 @@ interface Start {
 }
 
 /**
- * The Line: from each stuck surface to the root of its cause, and to the lock on the way.
- * Its tag keeps clear of the labels in `taken`, and is added to them.
+ * Paints a line from each stuck resolved ts to its root cause, and to the lock involved. The line's label avoids the boxes in `taken`, and
+ * is added to them.
  */
 export function paintLine(
   context: PaintContext,
@@ -34,7 +34,7 @@ export function paintLine(
   taken: Rect[],
 ): void {
   const colour = context.colours.accent;
-  // A second Line across all zones to PD would only hide them.
+  // Draw only one line to PD: a second line across all zones would only hide them.
   const isFar = pdMemberBoxes(context.layout, context.frame).some(({ id }) => hold.ends.includes(id));
   const points = (isFar ? starts.slice(0, 1) : starts).map(({ column, y }) => {
     const cells = cellsOf(column);
@@ -53,7 +53,7 @@ export function paintLine(
   }
   const [first] = points;
   if (first === undefined) return;
-  // The tag stands on the Line where there is room. Just above a surface stands its age.
+  // Put the label on the line where there is room. The space just above a resolved ts is taken by its age.
   const goesDown = hold.ends.every((process) => (pathTo(process, first.x, context)[0]?.y ?? 0) > first.y);
   const isBelow = (first.y - tide.y <= 42 || goesDown) && tide.y + tide.h - first.y >= 20;
   const y = isBelow
@@ -67,7 +67,7 @@ export function paintLine(
   paintTag(context, { ...tag, box });
 }
 
-/** Moves a box up or down to the nearest free place, inside the tide if there is one. */
+/** Moves a box up or down to the nearest free place, preferably inside the resolved-ts view (`tide`). */
 function clearOf(taken: readonly Rect[], box: Rect, tide: Rect): Rect {
   const isOutside = (y: number) => y < Math.min(box.y, tide.y) || y + box.h > tide.y + tide.h;
   const costOf = (y: number) => Math.abs(y - box.y) + (isOutside(y) ? tide.h : 0);
@@ -78,7 +78,7 @@ function clearOf(taken: readonly Rect[], box: Rect, tide: Rect): Rect {
   return places.find((place) => !taken.some((label) => overlaps(place, label))) ?? box;
 }
 
-/** From the tide at `x` to the place of a process; empty for one that the stage does not show. */
+/** Returns the path from the resolved-ts view at `x` to a process on the stage; empty if the stage does not show the process. */
 function pathTo(process: ProcessId, x: number, context: PaintContext): Point[] {
   const { layout, frame, changefeed } = context;
   const line = storeLine(context, (store) => store.process === process);
@@ -107,7 +107,7 @@ function storeLine({ layout }: PaintContext, isMeant: (store: StoreRow) => boole
   return layout.bands.flatMap(({ lines }) => lines).find(({ stores }) => stores.some(isMeant));
 }
 
-/** To the lock of another Region on the same store. It runs below the cells, so that it crosses no words. */
+/** Paints a branch of the cause line to the lock of another Region on the same store. It runs below the cells, so that it crosses no text. */
 function paintLockLeg(context: PaintContext, { lock }: Hold, line: Line, from: number): void {
   const column = context.axis.columnOf(lock?.region ?? 0);
   if (column === undefined || (column.x <= from && from <= column.x + column.w)) return;
@@ -125,7 +125,7 @@ function paintLockLeg(context: PaintContext, { lock }: Hold, line: Line, from: n
     { colour, width: 2 },
   );
   dot(context, { x: to, y: bottom }, 3.5, colour);
-  // Faults have their words in this strip too, at its left end and below the lock.
+  // Keep the label between the two ends: fault notes use this strip too, at its left end and below the lock.
   const between = { x: Math.min(from, to) + 8, w: Math.abs(to - from) - 16 };
   const tag = tagOf(context, [say.causes.line.storeLock], { x: (from + to) / 2, y }, between);
   if (tag !== null && y - bottom >= 11) paintTag(context, tag);
@@ -137,7 +137,7 @@ interface Tag {
   readonly box: Rect;
 }
 
-/** The longest of `names` that fits `within`, on a pill around `at`. */
+/** Lays out a pill-shaped label around `at`, with the longest of `names` that fits `within`; null if none fits. */
 function tagOf(
   context: PaintContext,
   names: readonly string[],

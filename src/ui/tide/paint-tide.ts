@@ -21,10 +21,10 @@ import type { Checkpoint, LagCurve } from '../../model/journal.ts';
 import { isCompleteToCheckpoint, isResolvedTsRefuted } from '../../model/refuted.ts';
 
 const WAVE_PX = 46;
-/** More Lines than this would hide the stage, and mostly end at the same thing. */
+/** The most cause lines that are drawn. More would hide the stage, and mostly end at the same cause. */
 export const LINES_MAX = 2;
 
-/** The water of one column. `ageUs` is eased, so that the surface rises instead of jumping. */
+/** One column's resolved ts, drawn as a water level. `ageUs` is eased, so that the level rises instead of jumping. */
 export interface Water {
   readonly column: Column;
   readonly ts: Ts;
@@ -35,12 +35,15 @@ export function ageOf(ts: Ts, { frame, now }: PaintContext): number {
   return Math.max(0, (pdNowMs(frame, now) - tsMs(ts)) * 1_000);
 }
 
-/** Null before the first, when the tide has no line yet. */
+/** Returns the changefeed's checkpoint; null before the first one, when no checkpoint line is drawn. */
 function checkpointOf(curve: LagCurve | undefined): Checkpoint | null {
   return curve === undefined || curve.checkpoint?.ts === TS_ZERO ? null : curve.checkpoint;
 }
 
-/** Depth is age: the top edge is now. Each column's surface is its resolved ts, and below the checkpoint everything is copied. Returns where the checkpoint's line is. */
+/**
+ * Paints the resolved-ts view (tide), with now at the top edge and age increasing downwards. Each column is filled up to its resolved ts,
+ * and everything below the checkpoint is replicated. Returns the y of the checkpoint's line.
+ */
 export function paintTide(
   context: PaintContext,
   box: Rect,
@@ -68,7 +71,7 @@ export function paintTide(
   paintSinking(context, waters, yOf, checkpointY ?? box.y + box.h);
   if (context.hasDetail) for (const water of waters) paintHolders(context, water, yOf);
   paintCheckpoints(context, box, yOf, checkpointY);
-  // Where a transaction's locks lie on the surface, they say for how long.
+  // Skip the age label of a column held by a drawn transaction: the labels of its locks already say for how long.
   const held = context.txns?.drawn.flatMap(({ holds }) => holds) ?? [];
   const labels = stuck
     .filter(({ column }) => !column.regions.some((id) => held.includes(id)))
@@ -76,7 +79,7 @@ export function paintTide(
   const first = waters.find(({ ts }) => ts !== TS_ZERO);
   paintNames(context, box, first === undefined ? null : { ts: first.ts, y: yOf(first.ageUs) }, checkpoint);
   paintLines(context, box, stuck, yOf, checkpointY, labels);
-  // A fault or a countdown stands in the same strip.
+  // Show this hint only while its strip is free: faults and countdowns use the same strip.
   if (
     context.narrative.followed !== null &&
     state.episode === null &&
@@ -88,7 +91,10 @@ export function paintTide(
   return checkpointY;
 }
 
-/** The Lines of the shown changefeed's cause. They start at the surfaces that it holds, or else at the checkpoint. */
+/**
+ * Paints the lines to the cause of the shown changefeed's lag. They start at the resolved-ts levels that the cause holds back, or else at
+ * the checkpoint.
+ */
 function paintLines(
   context: PaintContext,
   box: Rect,
@@ -97,11 +103,11 @@ function paintLines(
   checkpointY: number | null,
   labels: Rect[],
 ): void {
-  // A Line leads to a server.
+  // A cause line ends at a server, so there is none while the cluster is hidden.
   if (context.hidden.has('cluster')) return;
   const { frame, changefeed } = context;
   const cause = deliveryOf(frame, changefeed)?.cause ?? null;
-  // The locks of a transaction that commits are their own Line: they lie on the surface, with its name.
+  // A committing transaction needs no cause line: its locks are drawn on the resolved-ts level, with its name.
   const hasLocks = context.txns?.drawn.some(({ holds }) => holds.length > 0) === true;
   if (cause === null || (cause.says[0] === 'cause.txn-commits' && hasLocks)) return;
   const isHeld = (id: RegionId) => {
@@ -115,12 +121,15 @@ function paintLines(
     .map(({ column, ageUs }) => ({ column, y: yOf(ageUs) }));
   const column = columnOfCause(cause, context);
   if (starts.length === 0 && column !== undefined) starts.push({ column, y: checkpointY ?? box.y + box.h });
-  // The locks' labels stand where the tag would. The target's bar names the same cause.
+  // Omit the line's label if locks are drawn, since their labels take its place. The target's bar names the same cause.
   const hold = holdOf(frame, cause);
   paintLine(context, box, starts, hasLocks ? { ...hold, names: [] } : hold, labels);
 }
 
-/** That of the Region in its chain, or the last one that ends within its span. */
+/**
+ * Returns the column at which a cause's line starts: that of the Region in the cause's chain, or else the last column that ends within the
+ * cause's span.
+ */
 function columnOfCause(cause: Cause, context: PaintContext): Column | undefined {
   const { frame, changefeed, axis } = context;
   const id = linkOf(cause, 'via.span')?.[1];
@@ -135,7 +144,7 @@ function columnOfCause(cause: Cause, context: PaintContext): Column | undefined 
   );
 }
 
-/** A line for each changefeed's checkpoint. That of the shown one, at `ownY`, is bold. */
+/** Paints a line for each changefeed's checkpoint. The shown changefeed's line, at `ownY`, is bold. */
 function paintCheckpoints(
   context: PaintContext,
   box: Rect,
@@ -150,13 +159,13 @@ function paintCheckpoints(
       level(context, box.x, right, yOf(lagAt(other.checkpoint, now)), { colour, width: 0.7 });
   if (ownY === null) return;
   level(context, box.x, right, ownY, { colour, width: 2 });
-  // The pen of the tide gauge: this line draws the lag curve.
+  // Extend the checkpoint's line to the lag plot, to show that the lag curve traces this level.
   const { lag } = layout;
   if (lag !== null && layout.hasChart && !layout.isStacked && !context.hidden.has('cluster'))
     faded(context, 0.4, () => level(context, right, lag.x, ownY, { colour }));
 }
 
-/** How deep the checkpoint sank in the episode, once it has risen clear of that. */
+/** Marks the worst checkpoint lag of the current episode, once the checkpoint has recovered from it. */
 function paintWorstLag(
   context: PaintContext,
   box: Rect,
@@ -164,7 +173,7 @@ function paintWorstLag(
   checkpointY: number,
 ): void {
   const { frame, changefeed } = context;
-  // The label of a present cause stands in the same place, and the chart shows the peak too.
+  // Skip the mark while the lag has a current cause, whose label takes the same place. The chart shows the peak too.
   if (frame.outcome.delivery.some(({ id, cause }) => id === changefeed && cause !== null)) return;
   const worstUs = worstLagOf(context);
   if (worstUs === null || yOf(worstUs) < checkpointY + 12) return;
@@ -210,7 +219,10 @@ export function paintWater(
   );
 }
 
-/** A write is hollow until its Region's resolved ts has passed it, and is gone once the checkpoint has. */
+/**
+ * Paints a dot for each write, which sinks as it ages: hollow until its Region's resolved ts has passed it, and gone once the checkpoint
+ * has.
+ */
 function paintSinking(
   context: PaintContext,
   waters: readonly Water[],
@@ -228,7 +240,7 @@ function paintSinking(
     const x = xOfWrite(each, axis);
     const water = waters.findLast(({ column }) => column.x <= x);
     if (water === undefined || water.ts === TS_ZERO) continue;
-    // The timestamp of the first surface is written here.
+    // Skip dots that would cover the first column's timestamp label.
     if (
       !layout.isCompact &&
       x < layout.header.x + STAMP_PX * layout.unit &&
@@ -243,7 +255,10 @@ function paintSinking(
   }
 }
 
-/** What a Region's resolved ts may not pass: a square for each lock or unapplied write. The dotted line is its newest write, until that is resolved. */
+/**
+ * Paints what a Region's resolved ts may not pass: a square for each lock or unapplied write. A dotted line marks the Region's newest write
+ * until it is resolved.
+ */
 function paintHolders(context: PaintContext, { column, ts }: Water, yOf: (us: number) => number): void {
   const { ctx, colours, frame, axis } = context;
   const region = column.isBin ? undefined : regionsById(frame.regions).get(column.regions[0] ?? 0);
@@ -260,7 +275,7 @@ function paintHolders(context: PaintContext, { column, ts }: Water, yOf: (us: nu
       ctx.fillRect(clamp(xOfWrite(held, axis), left, right) - 2.5, yOf(ageOf(held.ts, context)) - 2.5, 5, 5);
 }
 
-/** Returns the label's box, or null if it has no room. */
+/** Labels a stuck resolved ts with its age. Returns the label's box, or null if there is no room. */
 function nameStuck(context: PaintContext, box: Rect, { column, ageUs }: Water, y: number): Rect | null {
   const lettering = {
     colour: context.colours.accent,
@@ -272,7 +287,7 @@ function nameStuck(context: PaintContext, box: Rect, { column, ageUs }: Water, y
     (each) => widthOf(context, each, lettering) < column.w - 2,
   );
   if (words === undefined || y < box.y + 20) return null;
-  // Writes pile up above a stuck surface, so the words get a ground of their own.
+  // Write dots pile up above a stuck resolved ts, so the label gets a solid background.
   const w = widthOf(context, words, lettering) + 4;
   context.ctx.fillStyle = context.colours.paper;
   const h = 16 * Math.max(1, context.unit);
@@ -284,7 +299,7 @@ function nameStuck(context: PaintContext, box: Rect, { column, ageUs }: Water, y
 
 type Mark = { readonly ts: Ts; readonly y: number } | null;
 
-/** The names stand in the margin and keep apart; thin lines lead from them to the levels that they name. */
+/** Paints the labels of the resolved ts and the checkpoint in the margin, without overlap, with thin lines to their levels. */
 function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint: Mark): void {
   const { colours, layout, frame, changefeed } = context;
   const { isCompact, unit } = layout;
@@ -338,7 +353,7 @@ function paintNames(context: PaintContext, box: Rect, resolved: Mark, checkpoint
         { colour },
       ),
     );
-    // A timestamp stands below its line, if the next line or the floor leaves room for it.
+    // Write the timestamp below its line, if the next line or the bottom edge leaves room.
     if (floor - mark.y > lineH + 2)
       write(context, stamp, box.x + 10, mark.y + 0.7 * lineH, {
         colour: colours.ink,

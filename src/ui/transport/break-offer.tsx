@@ -5,8 +5,8 @@ import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
 /**
- * For stories about a rule: the same run without it, or a search for another. Once the script is over, this is what to do next.
- * A broken run always offers to say why, and one that a card has opened the way back.
+ * Buttons for a story about a rule: run it again without the rule, or hunt for another run. They become the main action once the script is
+ * over. A broken run always offers to explain why, and a run opened from such an explanation offers the way back.
  */
 export function BreakOffer({ isWanted }: { isWanted: boolean }) {
   const { store } = usePage();

@@ -9,7 +9,7 @@ import { moveCommand, removeCommand } from '../state/command-edits.ts';
 import { say } from '../strings/index.ts';
 import { useListeners } from '../widgets/listeners.ts';
 
-/** A hand that trembles is no drag. */
+/** A press that moves fewer pixels than this is a click, not a drag. */
 const DRAG_MIN_PX = 4;
 
 interface FlagProps {
@@ -23,8 +23,9 @@ interface FlagProps {
 }
 
 /**
- * A flag as something to hold: a click goes there, or to the answer to a visitor's command; a command can be dragged to another moment, moved with the arrow keys,
- * edited with Enter or a double click, and removed with Delete. One flag is a stop of the Tab key; page keys go to others.
+ * The button over a flag on the run's timeline. A click seeks to the flag, or to the answer to a user's command. A command can be dragged
+ * to another moment, moved with the arrow keys, edited with Enter or a double click, and removed with Delete. Only one flag is a Tab stop;
+ * Page Up and Page Down go to the others.
  *
  *     resting ──pointer moves 4 px, or an arrow key──▶ moving (a draft) ──released──▶ the command is moved
  *                                                            └────────Escape────▶ resting
@@ -131,13 +132,13 @@ function commitDraft({ store, controller }: Page, button: HTMLElement | null): v
   }
   void moveCommand(controller, draft.command, draft.at).then(() => {
     store.setState({ draft: null });
-    // Moving past another command changes its place among them: the focus goes with it.
+    // Moving past another command changes this command's index, so move the focus with it.
     const place = store.getState().commands.findIndex((each) => sameCommand(each, moved));
     focusFlag(button, place);
   });
 }
 
-/** Focuses the first of these commands that has a flag beside `button`. A continuation has none. */
+/** Focuses the flag of the first of these commands that has one beside `button`. A command that continues the run has no flag. */
 function focusFlag(button: HTMLElement | null, ...commands: number[]): void {
   const flags = commands.map((command) =>
     button?.parentElement?.querySelector<HTMLElement>(`[data-command="${command}"]`),

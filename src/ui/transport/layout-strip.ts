@@ -5,28 +5,28 @@ import { clamp, rect } from '../base/geometry.ts';
 import type { Flag } from '../state/timeline-flags.ts';
 
 export const STRIP_H = 43;
-/** The baseline of the flags' labels. */
+/** The y of the flags' labels on the timeline strip. */
 export const LABEL_Y = 13;
-/** Room for the word "Run". */
+/** The width reserved for the label "Run" at the left of the timeline strip. */
 const NAME_W = 34;
 const EDGE = 7;
-/** Room for the time at the strip's end. */
+/** The width reserved for the time label at the timeline strip's right end. */
 export const END_W = 44;
 const ENDS_US = [2, 5, 10, 15, 20, 30, 45, 60, 100, 150, 200, 300, 450, 600, 900, 1_200, 1_800, 3_600].map(
   (seconds) => seconds * US_PER_S,
 );
 
-/** The line itself: all that is needed to place a moment. */
+/** The timeline strip's track and time range: all that is needed to convert between times and x. */
 export interface StripAxis {
   readonly track: Rect;
-  /** The moment at the right end. */
+  /** The time at the right end of the strip. */
   readonly horizonUs: SimTime;
 }
 
 export interface StripFlag {
   readonly flag: Flag;
   readonly x: number;
-  /** The left edge of its label; null where the whole label does not fit. */
+  /** The left edge of the flag's label; null if the whole label does not fit. */
   readonly labelX: number | null;
 }
 
@@ -34,7 +34,10 @@ export function stripAxis(width: number, horizonUs: SimTime): StripAxis {
   return { track: rect(NAME_W, 27, Math.max(20, width - NAME_W - EDGE), 6), horizonUs };
 }
 
-/** The strip ends a little after the last command or the newest moment. It grows in steps, so that it stands still most of the time. */
+/**
+ * Returns the time at the timeline strip's right end, a little after the last command or the newest moment. It grows in steps, so that the
+ * strip rarely rescales.
+ */
 export function horizonOf(run: {
   readonly untilUs: SimTime;
   readonly newest: SimTime;
@@ -44,7 +47,7 @@ export function horizonOf(run: {
   return Math.min(run.untilUs, ENDS_US.find((end) => wanted <= end) ?? run.untilUs);
 }
 
-/** Where a moment stands; at the nearer end when it is beyond both. */
+/** Returns the x of a time on the strip, clamped to the track. */
 export function placeOf({ track, horizonUs }: StripAxis, at: SimTime): number {
   return track.x + clamp(at / Math.max(1, horizonUs), 0, 1) * track.w;
 }
@@ -53,7 +56,10 @@ export function momentAt({ track, horizonUs }: StripAxis, x: number): SimTime {
   return Math.round(clamp((x - track.x) / track.w, 0, 1) * horizonUs);
 }
 
-/** A label stands right of its flag, or else left of it. It never covers another flag, another label or the time at the end. */
+/**
+ * Places each flag's label right of the flag, or else left of it. A label never covers another flag, another label or the time at the
+ * strip's end.
+ */
 export function layoutStripFlags(
   axis: StripAxis,
   flags: readonly Flag[],
@@ -66,7 +72,7 @@ export function layoutStripFlags(
     left >= 0 &&
     right <= track.x + track.w - END_W &&
     taken.every((other) => right <= other.left || left >= other.right);
-  // Later ones first: what was just done must be readable.
+  // Place the labels of later flags first: what was just done must be readable.
   for (const each of placed.toReversed().sort((a, b) => rankOf(b.flag) - rankOf(a.flag))) {
     const w = measure(each.flag.words);
     const left = [each.x + 10, each.x - 4 - w].find((x) => isFree(x, x + w));

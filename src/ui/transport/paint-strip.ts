@@ -13,15 +13,15 @@ import type { StripAxis, StripFlag } from './layout-strip.ts';
 
 export const FLAG_FONT = { px: 11, weight: 500 };
 
-/** How far a run is, as the strip shows it. */
+/** The progress of a run as the timeline strip shows it: how far it is computed, and where the playhead is. */
 export interface StripTimes {
   readonly newest: SimTime;
   readonly cursor: SimTime;
-  /** What the chart shows; null while the run is on its way to the cursor. */
+  /** The time window that the chart shows; null while the run is still seeking to the cursor. */
   readonly window: TimeWindow | null;
 }
 
-/** The track with its computed and its passed part, a frame around what the chart shows, and the playhead. */
+/** Paints the timeline's track with its computed and its played part, a frame around the chart's time window, and the playhead. */
 export function paintTrack(
   ctx: Brush,
   axis: StripAxis,
@@ -53,7 +53,7 @@ export function paintTrack(
   ctx.stroke();
 }
 
-/** A flag for each command, hollow while it is still to come, and for what happened by itself. */
+/** Paints a flag for each command, hollow while it is still to come, and for each notable event that no command caused. */
 export function paintFlags(ctx: Brush, axis: StripAxis, flags: readonly StripFlag[], colours: Palette): void {
   const { track, horizonUs } = axis;
   ctx.textBaseline = 'middle';

@@ -20,7 +20,7 @@ import { useFlags } from './use-flags.ts';
 
 const NO_MARKS: readonly MarkRow[] = [];
 
-/** While a run is opened, the strip has its script and the way to its moment. */
+/** Returns the run that the strip shows. While a run is being opened, that is its script, up to the moment at which it will open. */
 function runOf(state: UiState) {
   const { opening, pendingSeek, untilUs, newest, commands, marks } = state;
   if (opening === null) return { untilUs, newest, commands, marks };
@@ -53,9 +53,12 @@ const still = () => [];
 /** The whole run as one line: the playhead, a frame around what the chart shows, and a flag to drag for each command. */
 export function RunStrip() {
   const pane = useRef<HTMLDivElement>(null);
-  /** The command whose flag is the one stop of the Tab key. */
+  /** The index of the command whose flag is the strip's only Tab stop. */
   const [stop, setStop] = useState(0);
-  /** A drag to the end computes more of the run. The strip must not grow under the pointer meanwhile. */
+  /**
+   * The strip's end time, frozen during a drag: dragging to the end computes more of the run, and the strip must not grow under the
+   * pointer.
+   */
   const [heldUs, hold] = useState<SimTime | null>(null);
   const { grownUs, marks, commands, draft, isReady } = useUi((state) => {
     const run = runOf(state);
@@ -110,7 +113,7 @@ export function RunStrip() {
   );
 }
 
-/** The playhead as a range input. The run waits while it is held. */
+/** The playhead as a range input. Playback waits while the user holds the slider. */
 function Slider({ layout, onHold }: { layout: StripAxis; onHold: (horizonUs: SimTime | null) => void }) {
   const { store, controller } = usePage();
   const { at, newest } = useUi((state) => ({

@@ -7,7 +7,7 @@ import { late } from '../widgets/late.ts';
 
 const UntilCard = late(async () => (await import('./until-card.tsx')).UntilCard);
 
-/** Asks what the run is to be played up to; while it is on its way there, the same button stops it. */
+/** The "Run until" button, which asks for a condition to play up to. While the run plays towards that condition, the same button stops it. */
 export function RunUntil({ disabled }: { disabled: boolean }) {
   const { store, controller } = usePage();
   const { open, waiting } = useUi((state) => ({ open: state.untilOpen, waiting: state.waiting !== null }));

@@ -7,7 +7,7 @@ import { RunUntil } from './run-until.tsx';
 
 const StepList = late(async () => (await import('./step-list.tsx')).StepList);
 
-/** What an open dock adds to the transport. */
+/** The stepping buttons that the playback controls gain while the dock is open. */
 export function StepButtons() {
   const { controller } = usePage();
   const disabled = useUi(({ shown, opening }) => shown === null || opening !== null);
@@ -41,7 +41,7 @@ export function StepButtons() {
   );
 }
 
-/** The steps that are longer or choosier than one event. */
+/** The menu of other step sizes: to the next message, tick, or event of the selection. */
 function StepMenu({ disabled }: { disabled: boolean }) {
   const [opened, setOpened] = useState<{ byKeyboard: boolean } | null>(null);
   return (
@@ -54,7 +54,7 @@ function StepMenu({ disabled }: { disabled: boolean }) {
         aria-expanded={opened !== null}
         title={say.timeline.steps}
         disabled={disabled}
-        // A click without a pointer is a key.
+        // A click with `detail` 0 came from the keyboard.
         onClick={(event) => setOpened({ byKeyboard: event.detail === 0 })}
       >
         <ChevronDown size={13} />

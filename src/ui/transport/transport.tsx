@@ -20,7 +20,7 @@ const BreakOffer = late(async () => (await import('./break-offer.tsx')).BreakOff
 
 const SPEEDS = [0.001, 0.01, 0.05, 0.25, 0.5, 1, 2, 5, 20, RATE_MAX];
 
-/** Play, time and speed. The timers stand here when the chart has no room for them. */
+/** The playback controls: play, time and speed. The choice of timers is shown here when the chart has no room for it. */
 export function Transport({ state, children }: { state: UiState; children: ReactNode }) {
   const { controller } = usePage();
   const { playing, cursor, rate, pace, opening } = state;
@@ -62,7 +62,7 @@ export function Transport({ state, children }: { state: UiState; children: React
   );
 }
 
-/** `now`: the rate in slow motion. `own`: the story's. */
+/** The playback speed menu. `now` is the current rate, which is lower during slow motion; `own` is the story's default rate. */
 const Speed = memo(function Speed({ rate, now, own }: { rate: number; now: number; own: number }) {
   const { controller, store } = usePage();
   const words = say.story.transport;
@@ -91,7 +91,7 @@ interface Sentence {
   readonly narrative: Narrative;
 }
 
-/** Opens the flow of the visitor's last action. */
+/** A button that opens the message flow of the user's last action. */
 export function FlowOffer({ state, narrative }: Sentence) {
   const { controller } = usePage();
   const hasFlow = state.episode?.isMine === true && narrative.steps.length > 0;
@@ -103,7 +103,7 @@ export function FlowOffer({ state, narrative }: Sentence) {
   );
 }
 
-/** What can be done about the sentence: break its rule, skip its slow motion, see it again, or take it back. */
+/** Buttons for what the story's sentence describes: break its rule, skip its slow motion, replay it, or undo it. */
 export function Offers({ state, narrative, withFlow = true }: Sentence & { withFlow?: boolean }) {
   const { controller } = usePage();
   const hasOpened = useHasOpened();
@@ -143,7 +143,7 @@ export function Offers({ state, narrative, withFlow = true }: Sentence & { withF
   );
 }
 
-/** Next step where motion is reduced, Skip during slow motion, and after that Replay. */
+/** One button for pacing: Next step if motion is reduced, Skip during slow motion, and Replay afterwards. */
 function PaceButton({ state, steps }: { state: UiState; steps: Narrative['steps'] }) {
   const { controller, store } = usePage();
   const { cursor, rate, pace, episode, reducedMotion } = state;

@@ -10,7 +10,7 @@ import { FloatingCard } from '../widgets/floating-card.tsx';
 
 type Kind = 'caption' | 'leader' | 'region' | 'violation' | 'lag' | 'log';
 
-/** Asks what the run is to be played up to. */
+/** A popup card that asks for the condition up to which the run should play. */
 export function UntilCard({ go, ...place }: CardPlace & { go: (condition: RunCondition) => void }) {
   return (
     <FloatingCard {...place} label={say.until.title} align="start" className="w-[300px] p-[12px]">

@@ -12,7 +12,7 @@ import type { Draft, Flag } from '../state/timeline-flags.ts';
 import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 
-/** The flags of a run, in the stage's names. The run strip and the chart call a command the same. */
+/** Returns a run's timeline flags, labelled with the stage's names. The run strip and the chart both use it, so they name a command alike. */
 export function useFlags(
   marks: readonly MarkRow[],
   commands: readonly ScenarioCommand[],
@@ -23,7 +23,7 @@ export function useFlags(
   return useMemo(
     () =>
       flagsOf({
-        // A run that is continued writes on, so “no writes in flight” no longer holds.
+        // A continued run keeps writing, so its “no writes in flight” mark no longer holds.
         marks: commands.some(isContinuation) ? marks.filter(({ kind }) => kind !== 'drained') : marks,
         commands,
         draft,

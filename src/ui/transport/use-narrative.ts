@@ -8,8 +8,8 @@ import type { Narrated, Narrative } from '../narration/narrate.ts';
 import { useFontLoads } from '../widgets/layer.tsx';
 
 /**
- * The page's state for words and boxes. The journal and the experiment change twenty times a second; while the run plays, they are read
- * only when the moment that React shows has changed.
+ * Returns the page's state for rendering text and DOM. The journal and the experiment change twenty times a second, so during playback they
+ * are read only when the moment that React shows has changed.
  */
 export function useShown(): UiState {
   const { store } = usePage();
@@ -34,7 +34,7 @@ export function useShown(): UiState {
     state.playing ? null : state.sorter,
     state.followedTxn,
     state.playing ? null : state.txnLives,
-    // While the run plays, its records can wait for the next moment.
+    // During playback, a change of the open log's records alone does not trigger a render.
     state.playing ? state.openLog?.region : state.openLog,
     state.selection,
     state.tool,
@@ -51,11 +51,11 @@ export function useShown(): UiState {
   return useMemo(() => ({ ...store.getState(), changes, fontLoads }), [store, changes, fontLoads]);
 }
 
-/** A click that the engine has not answered yet is told as an episode of which nothing else is known. */
+/** Adds a placeholder episode for a click that the engine has not answered yet, so that the sentence can describe the click at once. */
 function withClick(state: UiState): Narrated {
   const { clicked, cursor, episode, scenario } = state;
   const at = Math.floor(cursor);
-  // A second click joins the sentence of the first, or replaces it. The episodes tell which.
+  // A second click either joins the first click's sentence or replaces it. Only the real episodes show which, so add no placeholder.
   if (
     clicked === null ||
     scenario === null ||
@@ -68,7 +68,7 @@ function withClick(state: UiState): Narrated {
 }
 
 export function useNarrative(state: UiState): Narrative {
-  // An episode begins in the picture in which the playhead reaches it, which may be later than the one that React shows.
+  // An episode begins in the animation frame in which the playhead reaches it, which may be later than the frame that React shows.
   return useMemo(() => {
     const told = narrate(withClick(state), state.frame, state.cursor);
     return { ...told, words: state.ownCaption ?? told.words };

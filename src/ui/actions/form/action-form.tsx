@@ -21,12 +21,12 @@ import './form.css';
 
 interface Props {
   readonly question: Question;
-  /** The moment of a command that is edited, which gets a field too. */
+  /** The time of the command being edited. If given, the form gets a field for the time too. */
   readonly at?: SimTime;
-  /** A refusal keeps the form open. */
+  /** Called with the completed action. Returning a refusal keeps the form open. */
   readonly onSubmit: (action: Action, at: SimTime) => Promise<Refused | null>;
   readonly onClose: () => void;
-  /** Further buttons. */
+  /** Extra buttons for the form's footer. */
   readonly children?: ReactNode;
 }
 
@@ -38,7 +38,7 @@ export function ActionForm({ question, at, onSubmit, onClose, children }: Props)
   const [draft, setDraft] = useState(() => withFaultId(question.action, store.getState().commands));
   const [entries, setEntries] = useState(() => entriesOf(draft, frame));
   const [when, setWhen] = useState(textOfValue(moment, at ?? 0));
-  // Null while the command's text follows the fields.
+  // The command text that the user typed; null while that text is generated from the fields.
   const [typed, setTyped] = useState<string | null>(null);
   const [problems, setProblems] = useState<Problems>({});
   const first = useRef<HTMLInputElement & HTMLSelectElement>(null);
@@ -147,13 +147,16 @@ function typedAction(text: string): Result<Action, Problems> {
   return read.ok ? read : fail({ '': read.error });
 }
 
-/** The stage still draws a message that has arrived, so it can be chosen. */
+/**
+ * Returns the frame that the form takes its choices from. It includes the action's message even after arrival, since the stage still draws
+ * that message.
+ */
 function frameFor({ action }: Question, state: UiState) {
   const frame = 'message' in action ? frameWithMessage(state, refTo.message(action.message)) : state.frame;
   return must(frame, 'the frame of a form');
 }
 
-/** The run waits while the form is open, so that its choices stay true. */
+/** Pauses the run while the form is open, so that the form's choices stay valid. */
 function usePausedRun(): void {
   const { controller, store } = usePage();
   useEffect(() => {

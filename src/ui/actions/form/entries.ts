@@ -13,13 +13,16 @@ import { faultOf, type Field, fieldsOf, kindOf, type Value, wordsOfForm } from '
 import { optionsOf } from './options.ts';
 import { expectationOf, readValue, textOfValue } from './values.ts';
 
-/** What stands in the fields of a form, by their names. */
+/** The text in each field of a form, by field name. */
 export type Entries = Readonly<Record<string, string>>;
 
-/** What is wrong, by the name of the field. A problem of the whole action has the name ''. */
+/** Validation errors by field name. An error of the whole action has the name ''. */
 export type Problems = Readonly<Record<string, string>>;
 
-/** The draft's values, and else the defaults. A required field without either takes the declared example, or the first choice. */
+/**
+ * Returns the initial text of each field: the draft's value, or else the default. A required field with neither takes the declared example,
+ * or the first choice.
+ */
 export function entriesOf(draft: Draft, frame: Frame): Entries {
   const given = valuesOf(draft);
   const parsed = parseAction(DECLARATIONS[draft.do].example);
@@ -37,7 +40,7 @@ export function entriesOf(draft: Draft, frame: Frame): Entries {
   );
 }
 
-/** The action that the entries make of the draft. What was not changed stays as the draft has it. */
+/** Builds an action from the draft and the form's field texts, or returns the errors. Values that were not edited stay as in the draft. */
 export function actionOf(draft: Draft, entries: Entries, frame: Frame): Result<Action, Problems> {
   const given = valuesOf(draft);
   const fields = fieldsOf(draft);
@@ -66,7 +69,7 @@ function readField(draft: Draft, field: Field, text: string, frame: Frame): Resu
   return read.ok && isMalformed(draft.do, field.name, read.value) ? fail(expectationOf(field)) : read;
 }
 
-/** Reads a typed action. Unlike a document's, its fault must have the parameters that the catalogue declares. */
+/** Parses an action that the user typed. Unlike in a document, a fault must have the parameters that the catalogue declares. */
 export function readTyped(text: string): Result<Action> {
   const action = parseAction(text.trim());
   if (!action.ok || action.value.do !== 'fault') return action;
@@ -85,7 +88,7 @@ export function problemsOf(refusal: Refused, action: Action, frame: Frame): Prob
   return { [field?.name ?? '']: tellOnStage(refusal, frame) };
 }
 
-/** A new fault needs a name for healing it, which no other command has. */
+/** Gives a new fault an id that no other command has, so that the fault can be healed later. */
 export function withFaultId(draft: Draft, commands: readonly Action[]): Draft {
   if (draft.do !== 'fault' || draft.id !== undefined) return draft;
   for (let number = 1; ; number++) {

@@ -6,7 +6,7 @@ import { isBareNumber } from './values.ts';
 
 interface Props {
   readonly field: Field;
-  /** Null for a field that is typed. */
+  /** The choices of a dropdown; null for a free-text field. */
   readonly options: readonly Option[] | null;
   readonly text: string;
   readonly problem: string | undefined;
@@ -14,7 +14,7 @@ interface Props {
   readonly onChange: (text: string) => void;
 }
 
-/** A label, its control, and what is wrong with the value. */
+/** One row of a form: a label, its input, and any validation error. */
 export function FieldRow({ field, options, text, problem, ref, onChange }: Props) {
   const id = useId();
   const named = useRealIds();

@@ -12,17 +12,17 @@ export interface Field extends Pick<Param, 'optional' | 'min' | 'max' | 'choices
   readonly name: string;
   readonly type: ValueKind | FaultParam['type'];
   readonly label: string;
-  /** What holds while an optional field is empty. */
+  /** Placeholder text that says what applies while an optional field is empty. */
   readonly ifEmpty: string;
   /** The default of a fault's parameter. */
   readonly standard: Value | null;
-  /** The unit of a bare number. */
+  /** The unit assumed for a number typed without one. */
   readonly unit: keyof typeof SCALES;
 }
 
 export type Value = string | number;
 
-/** Actions count in microseconds and in parts per million. */
+/** Factors from a form's units to those of actions, which are microseconds and parts per million. */
 export const SCALES = { '': 1, ms: US_PER_MS, s: US_PER_S, '%': 10_000 } as const;
 
 const LONG_DURATIONS = new Set(['forUs', 'targetTs', 'safeInterval', 'gcttl']);
@@ -40,7 +40,7 @@ export function faultOf(draft: Draft) {
   return draft.do === 'fault' ? FAULTS.find(({ id }) => id === draft.fault) : undefined;
 }
 
-/** The id of the action, or of its kind of fault. */
+/** Returns the draft's kind of action or, for a fault, its kind of fault. */
 export function kindOf(draft: Draft): string {
   return faultOf(draft)?.id ?? draft.do;
 }
@@ -60,7 +60,7 @@ export function fieldsOf(draft: Draft): readonly Field[] {
 function paramsOf(draft: Draft): readonly Omit<Field, 'label' | 'ifEmpty' | 'unit'>[] {
   if (draft.do === 'fault')
     return faultOf(draft)?.params.map((param) => ({ ...param, optional: false })) ?? [];
-  // Its only parameter is the engine's to fill in.
+  // The engine fills in the only parameter of `continueRun`.
   if (draft.do === 'continueRun') return [];
   return Object.entries<Param>(DECLARATIONS[draft.do].params).map(([name, param]) => ({
     ...param,
@@ -75,7 +75,7 @@ function unitOf({ name, type }: Pick<Field, 'name' | 'type'>): Field['unit'] {
   return name === 'lossPpm' ? '%' : '';
 }
 
-/** When a command is carried out. */
+/** Returns the form field for the time at which a command runs. */
 export function momentField(label: string, untilUs: number): Field {
   return {
     name: 'at',

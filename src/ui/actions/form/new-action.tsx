@@ -11,7 +11,7 @@ export function NewAction({ question }: { question: Question }) {
   const page = usePage();
   const { store, controller } = page;
   const submit = async (action: Action) => {
-    // Asked first, so that a refusal shows in the form and not in a toast.
+    // Check with the engine first, so that a refusal shows in the form and not in a toast.
     const [refusal] = await refusalsOf(page, [action]);
     if (refusal) return refusal;
     const done = await actAlone(controller, action, needsTestWrite(store.getState()));

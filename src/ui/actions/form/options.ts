@@ -13,7 +13,7 @@ const isCapture = ({ kind }: ProcessRow) => kind === 'capture';
 const isStore = ({ kind }: ProcessRow) => kind === 'store';
 const isNode = ({ id }: ProcessRow) => nodeNumberOf(id) !== undefined;
 
-/** The actions and faults that apply only to some processes. */
+/** For each action or fault that applies only to some processes, the test for those processes. */
 const APPLIES_TO: Readonly<Record<string, (process: ProcessRow) => boolean>> = {
   moveSpan: isCapture,
   drainCapture: isCapture,
@@ -25,7 +25,7 @@ const APPLIES_TO: Readonly<Record<string, (process: ProcessRow) => boolean>> = {
   'target-error': (process) => errorsOf(process).length > 0,
 };
 
-/** What a field of the action or fault `kind` can be, named as on the stage. Null for a field that is typed. */
+/** Returns the dropdown choices for a field of the action or fault `kind`, named as on the stage. Null for a free-text field. */
 export function optionsOf(kind: string, field: Field, frame: Frame): readonly Option[] | null {
   const zones = (prefix: string) =>
     frame.azs.map(({ id }): Option => [prefix + id, zoneInSentence(frame, id)]);
@@ -47,12 +47,15 @@ export function optionsOf(kind: string, field: Field, frame: Frame): readonly Op
     case 'endpoint':
       return [...zones('az:'), ...processes()];
     default:
-      // These two give something new its name.
+      // `createChangefeed` and `txnBegin` name something new, so their names are free text.
       return kind === 'createChangefeed' || kind === 'txnBegin' ? null : existing(field.name, frame);
   }
 }
 
-/** Some parameters are declared as a plain name or number, and yet refer to something in the run. */
+/**
+ * Returns the choices for a parameter that is declared as a plain name or number but refers to something in the run; null for other
+ * parameters.
+ */
 function existing(name: string, frame: Frame): readonly Option[] | null {
   switch (name) {
     case 'changefeed':

@@ -4,7 +4,7 @@ import { tsOfWire } from '../../../model/wire-time.ts';
 import { LIMITS } from '../../../scenario/document/limits.ts';
 import { type Field, SCALES, type Value, wordsOfForm } from './fields.ts';
 
-/** One field's value as text in people's units, and back. */
+/** Converts a form field's value to text in human units, and back. */
 
 const NUMBER = /^[-+]?(\d+\.?\d*|\.\d+)$/;
 const WHOLE: ReadonlySet<Field['type']> = new Set(['number', 'region', 'store']);
@@ -25,12 +25,12 @@ export function textOfValue({ type, unit }: Field, value: Value): string {
   return String(typeof value === 'string' || type === 'seconds' ? value : value / SCALES[unit]);
 }
 
-/** The field's unit applies to such a text. */
+/** True if the text is a number without a unit, so that the field's own unit applies. */
 export function isBareNumber(text: string): boolean {
   return NUMBER.test(tidied(text));
 }
 
-/** Checks numbers and their ranges. The shape of a text is checked with the whole action. */
+/** Parses a field's text, checking numbers and their ranges. The format of a text value is checked later, with the whole action. */
 export function readValue(field: Field, typed: string): Result<Value> {
   const { type, unit, min, max } = field;
   if (unit === '' && !WHOLE.has(type)) return ok(type === 'text' || KEYS.has(type) ? typed : typed.trim());
@@ -49,7 +49,7 @@ function numberOf(text: string, unit: Field['unit']): number | null {
   return unit === 'ms' || unit === 's' ? parseSignedDuration(text.replace(/^\+/, '')) : null;
 }
 
-/** A Chinese keyboard gives full-width digits, and units of its own. */
+/** Normalizes a typed number, including the full-width digits and Chinese units that a Chinese keyboard gives. */
 function tidied(text: string): string {
   return text
     .normalize('NFKC')
@@ -60,7 +60,7 @@ function tidied(text: string): string {
     .replace('秒', 's');
 }
 
-/** What to enter, as a sentence. */
+/** Returns a sentence that says what input the field expects. */
 export function expectationOf({ type, unit, min, max }: Field): string {
   const { expected } = wordsOfForm();
   const example = EXAMPLES[type];
