@@ -29,13 +29,13 @@ import { Timeline } from './timeline.tsx';
 import { Zones } from './zones.tsx';
 import './builder.css';
 
-/** A line may break after a button, so the punctuation that follows one is kept with it. */
+/** Matches leading punctuation. A line may break after a button, so the punctuation that follows a button is rendered together with it. */
 const PUNCTUATION = /^[,;.；。]/;
 
-/** On production timers, a failure and the elections after it need this long. */
+/** How far a layout preset is run at first. On production timers, a failure and the elections after it take this long. */
 const LAYOUT_MOMENT_US = 60 * US_PER_S;
 
-/** Makes a scenario with controls: a new one, or one from the open run. */
+/** The screen that edits a scenario with form controls, starting from a new scenario or from the open run. */
 export function BuilderScreen({ from }: { from: BuilderStart }) {
   const page = usePage();
   const [session] = useState(() => {
@@ -48,7 +48,7 @@ export function BuilderScreen({ from }: { from: BuilderStart }) {
   useEffect(() => {
     if (from !== 'new') return;
     session.startFrom(newScenario(say.builder.ownTitle));
-    // The view is built anew when the language changes, and must then go on with what was made.
+    // The screen is remounted when the language changes, and must then continue with the edited scenario instead of a new one.
     page.store.setState({ screen: { kind: 'builder', from: 'open-run' } });
   }, [page, session, from]);
   useEffect(() => session.start(), [session]);

@@ -16,9 +16,9 @@ import type { Palette } from '../theme/palette.ts';
 import { useBuilder } from './context.ts';
 import type { DrawnRun } from './session.ts';
 
-/** Room for the labels of the axes. `builder.css` has the bottom one too. */
+/** Room for the labels of the axes, in pixels. `builder.css` repeats the bottom margin. */
 const MARGIN = { left: 48, bottom: 18, right: 8 };
-/** The flags of commands stand at the top. */
+/** Padding of the plot in pixels. The top has room for the flags that mark commands. */
 const PADDING = { top: 26, bottom: 4 };
 const GRID = { tickPx: 14, label: (us: number) => tickMs(us / 1_000) };
 
@@ -32,7 +32,7 @@ export function axisOf({ w, h }: Size, until: SimTime): TimeAxis {
   return { box, window: { from: 0, to: until }, tickPx: 120 };
 }
 
-/** The writes, and each changefeed's lag. The run before the last edit is dashed. */
+/** Plots the latency of the writes and each changefeed's lag. The run before the last edit is dashed. */
 export function RunChart({ size, axis }: { size: Size; axis: TimeAxis }) {
   const { drawn, former, moment } = useBuilder();
   const colours = useColours();
@@ -75,7 +75,7 @@ function lagsOf({ journal }: DrawnRun): Sample[][] {
   return journal.lags.map((curve) => lagsUntil(curve, journal.to));
 }
 
-/** One scale for latencies and lags of both runs. */
+/** Returns one logarithmic scale that fits the write latencies and changefeed lags of all `runs`. */
 function scaleFor(runs: readonly DrawnRun[]): Scale {
   const ended = runs.flatMap(({ journal }) => journal.writes.filter(({ until }) => until !== null));
   const highs = runs.flatMap((run) => [

@@ -1,7 +1,7 @@
 import { sentenceCase } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
-/** "City A" for a letter. Any other name is its author's choice. */
+/** Returns a city's display name: "City A" for a one-letter id, or else the id that the author chose, capitalized. */
 export function cityName(id: string): string {
   return id.length === 1 ? say.layouts.city(id.toUpperCase()) : sentenceCase(id);
 }

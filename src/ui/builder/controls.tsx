@@ -5,7 +5,7 @@ import { say } from '../strings/index.ts';
 import { beyond, nearest } from './steps.ts';
 import { useBuilder } from './context.ts';
 
-/** A button that makes one edit. One that cannot work stays in place, and says why when it is pointed at or pressed. */
+/** A button that makes one edit of the scenario. If the edit is impossible, the button stays visible and gives the reason on hover or click. */
 export function EditButton({ edit, children, ...rest }: { edit: Edit } & ComponentProps<'button'>) {
   const { scenario, session } = useBuilder();
   const isChosen = rest['aria-pressed'] === true;
@@ -40,7 +40,7 @@ export function Toggle({ name, isOn, edit }: { name: string; isOn: boolean; edit
   );
 }
 
-/** − 6 +. Without `steps` it counts by one. `label` tells it from others of the same name. */
+/** A number between a minus and a plus button. Without `steps` it counts by one. `label` distinguishes steppers with the same name. */
 export function Stepper({
   name,
   label = name,
@@ -82,8 +82,8 @@ interface Sliding {
 }
 
 /**
- * A range input over `steps`, with the value that it shows. A drag is one edit, made when it ends: that is the browser's `change` event,
- * which React does not pass on.
+ * Returns the props of a range input over `steps`, and its formatted value. A drag makes one edit, when it ends. That takes the browser's
+ * native `change` event, which React does not pass on.
  */
 export function useSlider({ steps, value, edit, words }: Sliding) {
   const { session } = useBuilder();
@@ -106,7 +106,7 @@ export function useSlider({ steps, value, edit, words }: Sliding) {
     onChange: ({ target, nativeEvent }) => {
       if (nativeEvent.type === 'input') setDragged(steps[Number(target.value)] ?? null);
     },
-    // A drag that ends where it began changes nothing.
+    // A drag that ends where it began fires no `change` event, so the dragged value is also cleared on blur.
     onBlur: () => setDragged(null),
   };
   return { input, shown: words(shown), share: step / (steps.length - 1) };

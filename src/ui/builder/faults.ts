@@ -11,7 +11,7 @@ import { stepWords } from '../state/command-words.ts';
 import { say } from '../strings/index.ts';
 import { cityName } from './city-name.ts';
 
-/** What can be dropped on the timeline, each with the actions and faults that it stands for. `more` opens a search instead. */
+/** The chips that can be dropped on the builder's timeline, each with the actions and faults that it offers. `more` opens a search instead. */
 const CHIPS = {
   kill: ['kill', 'killAz'],
   cut: ['partition-az', 'cut-link'],
@@ -35,13 +35,13 @@ export const CHIP_IDS: readonly Chip[] = [
   'more',
 ];
 
-/** An item of a chip's menu. */
+/** An item of the menu that opens when a fault chip is dropped on the timeline. */
 export interface Choice {
   readonly words: string;
   readonly edit: Edit;
 }
 
-/** What a chip can do at `at`, where the run stands as `frame` shows it. Of its `judged` offers, the refused ones are left out. */
+/** Returns the menu items of a fault chip dropped at `at`; `frame` is the run's state at that time. Refused offers in `judged` are left out. */
 export function choicesOf(
   chip: Chip,
   judged: readonly ReadyOffer[],
@@ -72,7 +72,10 @@ function cityLosses(scenario: ScenarioDoc, { processes }: Frame, at: SimTime): r
     }));
 }
 
-/** What is left when a restart is not: to give the first cluster up and switch to the second, or to give stores up. */
+/**
+ * Returns an operator's last resorts when a Region has lost its majority: remove the failed stores, or abandon the upstream cluster and
+ * recover the downstream cluster.
+ */
 function stepsOfAPerson({ cluster, commands }: ScenarioDoc, frame: Frame, at: SimTime): readonly Action[] {
   const isDone = (kind: Action['do']) => commands.some((command) => command.do === kind && command.at <= at);
   if (isDone('disaster')) {

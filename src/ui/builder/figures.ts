@@ -7,7 +7,10 @@ import type { DrawnRun } from './session.ts';
 
 type Run = Pick<DrawnRun, 'scenario' | 'outcome' | 'links'>;
 
-/** The figures of a run in words; null where it has none. Writes that still wait count with their age. */
+/**
+ * Formatters for the metrics in the builder's legend. Each returns null if the run has no such value. Unanswered writes count with their
+ * age.
+ */
 export const FIGURES = {
   write: ({ outcome }) => spanOf(outcome.service.latency?.p50Ms),
   slowest: ({ outcome }) => spanOf(outcome.service.latency?.maxMs),
@@ -16,7 +19,7 @@ export const FIGURES = {
     const { offered, withoutServiceMs } = outcome.service;
     return offered === 0 && withoutServiceMs === 0 ? null : spanOf(withoutServiceMs);
   },
-  // What is on stores that do not answer is neither lost nor safe.
+  // Writes on stores that do not answer are neither lost nor safe, so the loss is unknown while the outage lasts.
   lost: ({ outcome }) => {
     const { offered, lost } = outcome.service;
     if (lost === 0 && isStopped(outcome)) return say.builder.notKnown;
@@ -35,7 +38,7 @@ export const FIGURES = {
     ),
 } satisfies Record<string, (run: Run) => string | null>;
 
-/** Only then is it news that writes went on, and that none was lost. */
+/** True if the run has commands, gaps in service or lost writes. Only then is it worth showing downtime and lost writes, even as zero. */
 export function hasTrouble({ scenario, outcome: { service } }: Run): boolean {
   return scenario.commands.length > 0 || service.gaps.length > 0 || service.lost > 0;
 }
@@ -49,7 +52,7 @@ function spanOf(ms: number | null | undefined): string | null {
   return ms === 0 ? seconds(0) : brief(ms * US_PER_MS);
 }
 
-/** The mean of the whole run, over messages of every kind. */
+/** Formats the mean traffic between groups of zones over the whole run, counting messages of every kind. */
 function trafficBetween({ links, outcome }: Run, places: readonly (readonly string[])[]): string | null {
   if (places.length < 2 || outcome.atMs === 0) return null;
   const bytes = links

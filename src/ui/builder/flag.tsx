@@ -10,7 +10,7 @@ import { MenuItem, MenuLabel } from '../widgets/menu.tsx';
 import { useBuilder } from './context.ts';
 import type { FlagPlace } from './layout-flags.ts';
 
-/** Commands land on tenths of a second. */
+/** On the builder's timeline, the times of commands snap to tenths of a second. */
 export const GRID_US = 100_000;
 const ROW_PX = 25;
 const WAYS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
@@ -28,7 +28,7 @@ interface FlagProps extends CommandProps {
   readonly handlers: ComponentProps<'button'>;
 }
 
-/** A command on the chart. The arrow keys move it, and Delete removes it. */
+/** The flag that marks a command on the chart. The arrow keys move the command, and Delete removes it. */
 export function Flag({ command, index, axis, place, draggedTo, handlers, onMove }: FlagProps) {
   const { session } = useBuilder();
   const refusal = useRefusal(index);
@@ -61,12 +61,12 @@ export function Flag({ command, index, axis, place, draggedTo, handlers, onMove 
   );
 }
 
-/** The items of a flag's menu. */
+/** The menu items of a command's flag on the timeline: edit, move and remove. */
 export function FlagItems({ index, at, onMove }: CommandProps & { at: SimTime }) {
   const { session } = useBuilder();
   const refusal = useRefusal(index);
   const { store } = usePage();
-  // The form edits the run's command, so the engine must have the document first.
+  // The form edits a command of the running scenario, so the engine must have loaded the edited document first.
   const edit = () => session.settled().then(() => store.setState({ editing: index }));
   const words = say.builder;
   return (
@@ -88,7 +88,7 @@ export function FlagItems({ index, at, onMove }: CommandProps & { at: SimTime })
   );
 }
 
-/** Why the run refused a command, if it did. */
+/** Returns why the run refused the command at `index`, or undefined if it did not. */
 function useRefusal(index: number): string | undefined {
   const marks = useUi((state) => state.marks);
   const mark = marks.find(({ kind, command }) => kind === 'refused' && command === index);

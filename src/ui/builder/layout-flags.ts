@@ -1,6 +1,6 @@
 import { textWidth } from '../base/text-width.ts';
 
-/** `builder.css` has these too: a flag without words, and the padding and font of one with words. */
+/** The width of a flag without a label, then the padding and font of a flag with one. `builder.css` repeats these values. */
 const BARE_PX = 24;
 const PADDING_PX = 15;
 const FONT = { px: 12, weight: 600 };
@@ -19,8 +19,8 @@ interface Pole {
 }
 
 /**
- * Places flags, given from left to right, in a room of some width. Those that stand close together get a row each. Words that would
- * cross another pole, another flag or the edge are left out.
+ * Lays out the flags of commands, given from left to right, within `width` pixels. Flags that are close together get a row each. A label is
+ * omitted if it would cross another flag, that flag's pole or the edge.
  */
 export function layoutFlags(poles: readonly Pole[], width: number): FlagPlace[] {
   const takenTo = Array.from({ length: ROWS }, () => 0);

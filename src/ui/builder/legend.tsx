@@ -4,7 +4,7 @@ import { say } from '../strings/index.ts';
 import { useBuilder } from './context.ts';
 import { FIGURES, hasTrouble } from './figures.ts';
 
-/** What the curves are, with their figures now and before the last edit. */
+/** The legend of the builder's chart, with each metric's value now and before the last edit. */
 export function Legend() {
   const { drawn, former } = useBuilder();
   const words = say.builder;
@@ -33,7 +33,7 @@ export function Legend() {
   );
 }
 
-/** What the last edit changed, and the key to the dashed run. The line keeps its place while there is nothing to say. */
+/** The line that says what the last edit changed, with the legend of the dashed previous run. It keeps its space while empty. */
 export function Change() {
   const { effects, sideEffect, isRunning, drawn, former } = useBuilder();
   const isTooSoon =

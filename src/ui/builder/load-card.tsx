@@ -10,7 +10,7 @@ import { cityName } from './city-name.ts';
 import { useBuilder } from './context.ts';
 import { EditButton, Slider, Stepper } from './controls.tsx';
 
-/** What clients do, and how the data is divided and replicated. */
+/** The builder's card for the clients' workload, and for how the data is split into Regions and replicated. */
 export function LoadCard() {
   const { scenario, session } = useBuilder();
   const { cluster } = scenario;

@@ -13,7 +13,7 @@ import { tableOffers } from '../offers/table-offers.ts';
 import { usePage } from '../state/context.ts';
 import { useBuilder } from './context.ts';
 
-/** Searches all actions and faults, and adds one at `at`, where the run must stand. */
+/** A search over all actions and faults that adds the chosen one as a command at `at`. The run must already be at that moment. */
 export function MoreActions({ at, onClose }: { at: SimTime; onClose: () => void }) {
   const page = usePage();
   const { session } = useBuilder();
@@ -32,7 +32,7 @@ export function MoreActions({ at, onClose }: { at: SimTime; onClose: () => void 
     onClose();
   };
   const { frame } = page.store.getState();
-  // These would take several forms, or names to be made up.
+  // Shortcuts for balancing and table actions, which would otherwise take several forms or invented names.
   const shortcuts = frame === null ? [] : [...balanceOffers(frame), ...tableOffers(frame)];
   return (
     <ChoiceList

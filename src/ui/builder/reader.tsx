@@ -22,7 +22,7 @@ interface ReaderProps {
   readonly setOpen: (isOpen: boolean) => void;
 }
 
-/** A reader among the servers of its zone. It says how it reads, and opens a card that changes that. */
+/** A reading client, listed among the servers of its zone. Shows its read policy, and opens a card to change the policy. */
 export function Reader({ reader, isOpen, setOpen }: ReaderProps) {
   const process = readerProcess(reader.id);
   const isDown = useUi(({ shown }) => shown?.processes.find(({ id }) => id === process)?.health === 'down');
@@ -49,7 +49,7 @@ export function Reader({ reader, isOpen, setOpen }: ReaderProps) {
   );
 }
 
-/** A stale read goes to any replica, unless the nearest is asked for. */
+/** True if `replicaRead` has no effect: a stale read goes to any replica, unless the nearest is asked for. */
 function ignoresChoice({ replicaRead, stalenessUs }: ReadPolicy): boolean {
   return stalenessUs > 0 && replicaRead !== 'closest-replicas' && replicaRead !== 'leader-and-follower';
 }
@@ -64,14 +64,14 @@ function wayOf(reader: ReadPolicy): string {
   );
 }
 
-/** Null where no read was answered. */
+/** Formatters for a reader's median latency and cross-zone bytes per read. Each returns null if no read was answered. */
 const FIGURES = {
   latency: ({ latency }) => (latency === null ? null : brief(latency.p50Ms * US_PER_MS)),
   traffic: ({ crossAzBytes, answered }) =>
     answered === 0 ? null : bytes(Math.round(crossAzBytes / answered)),
 } satisfies Record<string, (report: ReaderReport) => string | null>;
 
-/** What the reader got in the run, and in the one before the last edit if that differs. */
+/** Shows a reader's latency and traffic in the run, and their values before the last edit if those differ. */
 function Figures({ id }: { id: string }) {
   const { drawn, former } = useBuilder();
   const words = say.builder;

@@ -7,7 +7,7 @@ import { readersOf, withoutReaders } from '../../scenario/workloads/traits.ts';
 import { distanceWords } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 
-/** The document in one sentence. Each marked part names the card that changes it: `[[zones|Three zones]]`. */
+/** Describes the scenario in one sentence. Each marked part names the builder card that changes it: `[[zones|Three zones]]`. */
 export function sentenceOf(scenario: ScenarioDoc): string {
   const { cluster } = scenario;
   const words = say.builder.sentence;

@@ -21,42 +21,45 @@ import type { Commands } from '../state/versions.ts';
 import { say } from '../strings/index.ts';
 import { withSubjectKept } from '../../scenario/library/subject-of.ts';
 
-/** A run is shown at least this far: sooner, there is little to compare. */
+/** By default the builder runs a scenario at least this far, since a shorter run has little to compare. */
 const FIRST_MOMENT_US = 10 * US_PER_S;
 
-/** A finished run of a document. */
+/** A finished run of the edited scenario, with the data that the builder draws. */
 export interface DrawnRun extends ComparedRun {
   readonly outcome: Outcome;
   readonly journal: JournalWindow;
   readonly readers: readonly ReaderReport[];
   readonly links: Report['traffic']['byLink'];
-  /** The moment that it was run to, unless it ended before. */
+  /** The simulated time up to which the run was asked to go. The run may have ended earlier. */
   readonly moment: SimTime;
 }
 
 export interface Building {
   readonly scenario: ScenarioDoc;
-  /** Every edit runs again to this moment. */
+  /** After every edit, the scenario is run again up to this simulated time. */
   readonly moment: SimTime;
   readonly undo: readonly ScenarioDoc[];
   readonly redo: readonly ScenarioDoc[];
-  /** The newest finished run, and that of the document before it if that was as long. */
+  /** `drawn` is the newest finished run. `former` is the run before the last edit, or null if that ran to a different moment. */
   readonly drawn: DrawnRun | null;
   readonly former: DrawnRun | null;
-  /** What the last edit changed beyond chance; null if there is nothing to compare. */
+  /** The effects of the last edit that exceed random variation; null if there is no earlier run to compare with. */
   readonly effects: readonly Effect[] | 'pending' | null;
-  /** What else the last edit did to the document. No toast, since the run that follows would clear it. */
+  /** What else the last edit changed in the document. Kept in the state because the next run would clear a toast. */
   readonly sideEffect: SideEffect | null;
   readonly isRunning: boolean;
 }
 
-/** The document that is being edited, with its history. It runs in the page's own engine, so links, hunts and captions work as for any run. */
+/**
+ * Holds the document that is being edited, with its undo history. The document runs in the page's own engine, so links, hunts and captions
+ * work as for any run.
+ */
 export class BuilderSession {
   readonly store;
   private isClosed = false;
-  /** The moment that was asked for, which a short story may not reach. */
+  /** The simulated time that the user asked to run to, which may lie beyond the end of a short story. */
   private wanted: SimTime;
-  /** The document that it last gave to the engine. */
+  /** The document that this session last loaded into the engine. */
   private given: ScenarioDoc | null = null;
 
   constructor(
@@ -79,13 +82,16 @@ export class BuilderSession {
     this.store = createStore<Building>(() => start);
   }
 
-  /** Runs the document, and takes over what the palette, a dialog or a script does to the run meanwhile. Returns a function that ends it. */
+  /**
+   * Runs the document, and adopts changes that the palette, a dialog or a script makes to the run. Returns a function that stops the
+   * session.
+   */
   start(): () => void {
     this.isClosed = false;
     void this.run();
     const unsubscribe = this.page.store.subscribe(({ scenario, commands, versions }, before) => {
       if (scenario === null || (scenario === before.scenario && commands === before.commands)) return;
-      // A run that has just been loaded has no versions, and one whose commands were changed has.
+      // An empty history of versions means that another scenario was loaded. Otherwise only the run's commands were changed.
       if (versions !== NO_VERSIONS) this.follow(before.commands, commands);
       else if (scenario !== this.given) this.replace({ ...scenario, commands });
     });
@@ -95,7 +101,7 @@ export class BuilderSession {
     };
   }
 
-  /** Says why if it cannot be done, and what else it has changed if it can. */
+  /** Applies an edit and records its side effect, or shows a toast with the reason if the edit is refused. */
   edit(edit: Edit): void {
     const { scenario } = this.store.getState();
     const { controller } = this.page;
@@ -109,23 +115,24 @@ export class BuilderSession {
     this.store.setState({ sideEffect: sideEffectOf(edit, scenario, next.value) });
   }
 
-  /** Another scenario altogether, shown to `moment`. Undo still leads back. */
+  /** Replaces the whole scenario and runs it to `moment`. Undo restores the previous scenario. */
   startFrom(scenario: ScenarioDoc, moment = FIRST_MOMENT_US): void {
     this.wanted = moment;
     this.replace(scenario);
   }
 
-  /** The same scenario on other timers, run to the matching moment. */
+  /** Converts the scenario to production or fast timers, and runs it to the corresponding moment. */
   switchTimers(timers: Timers): void {
     const { scenario, moment } = this.store.getState();
     this.wanted = momentWithTimers(scenario, timers, moment);
     this.replace(withTimers(scenario, timers));
   }
 
-  /** Makes the same change to the document, which may be an edit ahead of the engine's. */
+  /** Applies a change of the engine's commands to the builder's document, which may be one edit ahead of the engine's. */
   private follow(before: Commands, after: Commands): void {
     const { scenario, moment, isRunning } = this.store.getState();
-    // An action is done where the engine stands. On its way that is any moment, while the playhead is shown at the end.
+    // A new action gets the engine's current time. During a run that time is arbitrary, so move the action to the end, where the playhead
+    // is shown.
     const passing = isRunning ? this.page.store.getState().frame?.at : undefined;
     const added = without(after, before).map((command) =>
       command.at === passing ? { ...command, at: moment } : command,
@@ -151,7 +158,7 @@ export class BuilderSession {
     if (after !== undefined) this.show(after, [...undo, scenario], redo.slice(0, -1));
   }
 
-  /** A moment beyond the end makes the run that long. */
+  /** Runs the scenario to `moment`, and extends the scenario if `moment` is beyond its end. */
   runTo(moment: SimTime): void {
     this.wanted = moment;
     if (moment > this.store.getState().scenario.untilUs) this.edit({ do: 'length', us: moment });
@@ -159,7 +166,7 @@ export class BuilderSession {
     this.runAgain();
   }
 
-  /** Resolves when the engine has the document that is shown. */
+  /** Resolves when the engine has finished running the document that the builder shows. */
   async settled(): Promise<void> {
     while (this.store.getState().isRunning)
       await new Promise<void>((resolve) => {
@@ -192,7 +199,7 @@ export class BuilderSession {
     this.compare().catch(this.page.crashed);
   }
 
-  /** Nothing waits for it, and the next edit abandons it. */
+  /** Computes the effects of the last edit in the background. The next edit abandons the computation. */
   private async compare(): Promise<void> {
     const { drawn, former } = this.store.getState();
     if (drawn === null || former === null) return;
@@ -205,7 +212,7 @@ export class BuilderSession {
     if (effects !== null) this.store.setState({ effects: effects.ok ? effects.value : null });
   }
 
-  /** False if there was another edit meanwhile. */
+  /** Runs the document to the chosen moment. Returns false if the document or the moment changed meanwhile. */
   private async runOnce(): Promise<boolean> {
     const { controller, engine } = this.page;
     const { scenario, moment } = this.store.getState();
@@ -228,14 +235,14 @@ export class BuilderSession {
         ? null
         : { scenario, moment, journal, readers, links, checks: frame.checks, outcome: frame.outcome };
     const before = scenario === now.drawn?.scenario ? now.former : now.drawn;
-    // A shorter run has had less time to go wrong.
+    // Compare only runs of equal length: a shorter run has had less time to go wrong.
     const former = before?.moment === moment ? before : null;
     this.store.setState({ drawn, former, effects: drawn === null || former === null ? null : 'pending' });
     return true;
   }
 }
 
-/** A command that is there twice is taken out only as often as `others` has it. */
+/** Returns `commands` minus `others`. A duplicate command is removed only as often as it occurs in `others`. */
 function without(commands: Commands, others: Commands): Commands {
   return others.reduce<Commands>((left, other) => {
     const index = left.findIndex((command) => samePlain(command, other));

@@ -9,7 +9,7 @@ import { say } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 import { useBuilder } from './context.ts';
 
-/** The round trip of each pair of zones, in milliseconds. */
+/** A dialog that edits the round-trip time between each pair of zones, in milliseconds. */
 export function DistancesSheet({ onClose }: { onClose: () => void }) {
   const { scenario, session } = useBuilder();
   const zones = zonesOf(scenario.cluster);

@@ -11,13 +11,13 @@ export const PERCENTS = [0, 5, 10, 25, 50, 75, 90, 100];
 export const REGIONS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 12, 16, 24, 50, 100, 200, 500, 1_000];
 export const MOMENTS_US = [1, 2, 5, 10, 20, 30, 60, 120, 300, 600].map((seconds) => seconds * US_PER_S);
 
-/** The index of the step that is nearest to `value`. */
+/** Returns the index of the element of `steps` that is nearest to `value`. */
 export function nearest(steps: readonly number[], value: number): number {
   const off = steps.map((step) => Math.abs(step - value));
   return off.indexOf(Math.min(...off));
 }
 
-/** The next step above or below `value`; undefined at the end. */
+/** Returns the next of `steps` above (`way` 1) or below (`way` -1) `value`; undefined if there is none. */
 export function beyond(steps: readonly number[], value: number, way: 1 | -1): number | undefined {
   return way === 1 ? steps.find((step) => step > value) : steps.findLast((step) => step < value);
 }

@@ -56,7 +56,7 @@ export function Timeline() {
     return snapped(momentAt(axis, clientX - left));
   });
 
-  // What can be done is that of the run at that moment, so the stage shows it while the menu is open.
+  // The possible actions depend on the run's state at `at`, so the run seeks there and stays while the menu is open.
   const offer = async (chip: Chip, at: SimTime) => {
     await session.settled();
     const offers = await choicesAt(page, chip, session.store.getState().scenario, at);
@@ -67,7 +67,7 @@ export function Timeline() {
     if (!session.store.getState().isRunning) void page.controller.seek(moment);
   };
   const move = (index: number, at: SimTime) => session.edit({ do: 'moveCommand', index, at: snapped(at) });
-  // After the last command, with time left to see what follows.
+  // The default time for a chip that is clicked instead of dragged: after the last command, with time left to see its effect.
   const usual = snapped(last < moment ? last + (moment - last) * 0.4 : moment / 2);
   const offeredAt = open === null || open.is === 'command' ? null : open.at;
   const pending = typeof dragged?.what === 'string' ? dragged.at : offeredAt;
@@ -164,7 +164,7 @@ function Chips({ handlersOf }: { handlersOf: (chip: Chip) => ComponentProps<'but
   );
 }
 
-/** Commands have no ids. They are told apart by what they do, so that one keeps the focus while it is moved. */
+/** Returns a React key for each command. Commands have no ids, so a key is the command without its time, and a moved flag keeps the focus. */
 function keysOf(commands: readonly ScenarioCommand[]): readonly string[] {
   const texts = commands.map((command) => JSON.stringify({ ...command, at: 0 }));
   return texts.map((text, i) => `${text}${texts.slice(0, i).filter((other) => other === text).length}`);

@@ -1,10 +1,13 @@
 import { type ComponentProps, useRef, useState } from 'react';
 import type { SimTime } from '../../model/time.ts';
 
-/** A pointer that has moved less than this has clicked. */
+/** A press counts as a click, not a drag, until the pointer has moved more than this many pixels. */
 const CLICK_PX = 5;
 
-/** Lets buttons be dragged to a moment. `draggable` gives one its handlers; `dragged` is what is held now, and where. */
+/**
+ * Lets buttons be dragged along a time axis. `draggable` returns a button's event handlers; `dragged` is the item being dragged, with its
+ * time.
+ */
 export function useTimeDrag<What>(momentUnder: (clientX: number) => SimTime) {
   const [dragged, setDragged] = useState<{ readonly at: SimTime; readonly what: What } | null>(null);
   const pressed = useRef<{ readonly x: number; readonly y: number; hasMoved: boolean } | null>(null);
@@ -28,7 +31,7 @@ export function useTimeDrag<What>(momentUnder: (clientX: number) => SimTime) {
       if (pressed.current?.hasMoved === true) drop(momentUnder(event.clientX));
     },
     onPointerCancel: () => setDragged(null),
-    // A key clicks without a pointer.
+    // `detail` is 0 for a click from the keyboard, which never ends a drag.
     onClick: ({ detail }) => (detail === 0 || pressed.current?.hasMoved !== true) && click(),
   });
   return { dragged, draggable };

@@ -22,14 +22,17 @@ import { EditButton, RemoveButton, Stepper, useSlider } from './controls.tsx';
 import { Reader } from './reader.tsx';
 import { DistancesSheet } from './sheets.tsx';
 
-/** With more Regions a store shows its counts, not a cell for each. */
+/** With more Regions than this, a store shows counts of its replicas and leaders instead of a cell for each Region. */
 const CELLS_MAX = 12;
 
-/** A row for each zone, or for each city once the document names one. Its card stands as far to the right as it is from the clients. */
+/**
+ * A row for each zone, or for each city if the document has cities. The longer a row's round trip to the clients, the further right its
+ * card.
+ */
 export function Zones() {
   const { scenario } = useBuilder();
   const [showsPairs, setShowsPairs] = useState(false);
-  // Kept here, so that a reader's card stays open when it moves to another zone.
+  // The id of the reader whose card is open. Kept here, so that the card stays open when the reader moves to another zone.
   const [opened, setOpened] = useState<string | null>(null);
   const words = say.builder;
   const zones = shownZones(scenario);
@@ -101,7 +104,7 @@ interface LineProps {
   readonly children: ReactNode;
 }
 
-/** The wire from the clients to a zone or a city, with the handle that sets its round trip. */
+/** A row with the wire from the clients to a zone or a city, and the slider that sets the round-trip time. */
 function Line({ name, zones, edit, children }: LineProps) {
   const { scenario } = useBuilder();
   const { clientAz: clientZone } = scenario.cluster;
@@ -170,7 +173,7 @@ function ZoneCard({
   const { id } = zone;
   const words = say.builder;
   const name = zoneName(zone);
-  // The site of the second cluster comes and goes with its changefeed.
+  // False for the downstream cluster's zone, which is added and removed with its changefeed and cannot be edited here.
   const isOwn = zonesOf(scenario.cluster).some((each) => each.id === id);
   const Heading = cities.length === 0 ? 'h3' : 'h4';
   return (
@@ -228,7 +231,7 @@ function ZoneCard({
   );
 }
 
-/** Those of the document, in the state that they have at the moment shown. */
+/** Lists the document's stores, captures and PD members in a zone, in their state at the playhead. */
 function Servers({ zone }: { zone: string }) {
   const { cluster } = useBuilder().scenario;
   const frame = useUi((state) => state.shown);

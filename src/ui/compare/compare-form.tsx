@@ -12,7 +12,7 @@ type Kind = keyof (typeof say)['compare']['kinds'];
 const KINDS: readonly Kind[] = ['seed', 'off', 'on', 'generation', 'replication', 'set', 'do'];
 const FIELDS = ['off', 'on', 'set', 'do'] as const;
 
-/** What the variant does differently, put together piece by piece; each piece is judged before it is taken. */
+/** The form that collects the changes that make a run's variant. Each change is validated before it is added. */
 export function CompareForm({
   scenario,
   changes,
@@ -105,7 +105,7 @@ function otherSeed({ seed }: ScenarioDoc): number {
   return (seed % Number.MAX_SAFE_INTEGER) + 1;
 }
 
-/** For each design with two choices, the one that the scenario does not have. */
+/** Returns, for timestamp generation and for replication mode, the setting that the scenario does not use, with its label. */
 function oppositesOf({ config, cluster }: ScenarioDoc) {
   const words = say.compare;
   const generation = config.causalTs.generation === 'hlc' ? 'batch-tso' : 'hlc';

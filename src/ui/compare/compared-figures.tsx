@@ -9,7 +9,7 @@ import { useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { FiguresTable } from '../widgets/figures-table.tsx';
 
-/** The figures of both runs in the chart's selected range, or else in all that was compared, which ends at `end`. */
+/** A table of both runs' metrics over the chart's selected range or, without a selection, from 0 to `end`. */
 export function ComparedFigures({ sides, end }: { sides: Sides; end: SimTime }) {
   const selected = useUi((state) => state.range);
   const isSelected = selected !== null && selected.from < end;
@@ -19,7 +19,7 @@ export function ComparedFigures({ sides, end }: { sides: Sides; end: SimTime }) 
     let isWanted = true;
     Promise.all(SIDES.map((side) => sides[side].measureRange({ from, to }))).then(
       (both) => isWanted && setMeasured({ name: rangeName({ from, to }), both }),
-      // The engines were closed with their comparison.
+      // Measuring fails when the comparison has been closed, and its engines with it.
       () => isWanted && setMeasured(null),
     );
     return () => {
@@ -29,7 +29,7 @@ export function ComparedFigures({ sides, end }: { sides: Sides; end: SimTime }) 
   if (measured === null) return null;
   const columns = measured.both.map((figures, i) => {
     const side = say.compare.sides[SIDES[i] ?? 'a'];
-    // A run may come to rest before the range ends.
+    // A run may end before the range does. Its column then names the shorter range.
     return { head: rangeName(figures) === measured.name ? side : `${side}, ${rangeName(figures)}`, figures };
   });
   return (

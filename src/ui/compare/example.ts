@@ -6,10 +6,13 @@ import { libraryDoc } from '../../scenario/library/index.ts';
 import { BREAKABLE_RULES, holds, type RuleSpec, withRule } from '../../scenario/rules/index.ts';
 import { say } from '../strings/index.ts';
 
-/** Every write waits for a disk. A run without a workload has only a few, most of them held up by its script, so it takes more to show. */
+/**
+ * How much slower the example makes each fsync. A run without a workload has few writes, mostly delayed by its script, so it needs a larger
+ * slowdown to show an effect.
+ */
 const SLOWER_BY_MS = { withLoad: 20, withoutLoad: 500 };
 
-/** Slower disks show at once, and the visitor waits for six runs. */
+/** The longest that the slow-disk example runs. Slower disks show at once, and the user has to wait for six runs. */
 const LONGEST_US = 6 * US_PER_S;
 
 export interface Example {
@@ -18,7 +21,7 @@ export interface Example {
   readonly until: SimTime;
 }
 
-/** A variant that is worth comparing with this run: its story's rule switched over, or else slower disks. */
+/** Returns a suggested variant to compare with this run: the rule of its story toggled, or else slower disks. */
 export function exampleFor(scenario: ScenarioDoc): Example {
   const words = say.compare.example;
   const rule = BREAKABLE_RULES.find((each) => decides(each, scenario));
@@ -36,7 +39,10 @@ export function exampleFor(scenario: ScenarioDoc): Example {
   };
 }
 
-/** Any edit may spoil the race that a story stages. Some rules also need a setting or a command that their story lacks. */
+/**
+ * True if toggling the rule is enough to change the run's result. That needs the rule's own story, unedited, since any edit may spoil its
+ * race, and a rule that needs no extra setting or command.
+ */
 function decides({ id, story, given, provoke }: RuleSpec, scenario: ScenarioDoc): boolean {
   if (story !== scenario.id || given !== undefined || provoke !== undefined) return false;
   const withIt = (run: ScenarioDoc) => ({ ...run, rules: withRule(run.rules, id, true) });

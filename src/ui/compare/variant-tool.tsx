@@ -21,16 +21,19 @@ import { ComparedFigures } from './compared-figures.tsx';
 import { exampleFor } from './example.ts';
 import { OutcomeBadge } from '../widgets/outcome-badge.tsx';
 
-/** A run that has hardly begun says little: then both are run at least this far. */
+/** By default, a comparison runs at least this far, since a run that has hardly begun says little. */
 const LEAST_US = 10_000_000;
 
-/** Two variants of one run on the same arrivals: what differs beyond chance, and the figures of both. The chart draws the variant dashed. */
+/**
+ * The tool that compares a run with a variant on the same client requests: the differences beyond random variation, and the metrics of
+ * both. The chart draws the variant dashed.
+ */
 export function VariantTool() {
   const { opened, commands } = useUi((state) => ({ opened: state.scenario, commands: state.commands }));
   const scenario = useMemo(() => (opened === null ? null : { ...opened, commands }), [opened, commands]);
   return (
     <div className="@container relative h-full overflow-y-auto px-[14px] py-[5px]" data-view="variant">
-      {/* Another command makes another run, and what was found of the former one no longer holds. */}
+      {/* The key resets the comparison when the commands change, since its results no longer hold for the new run. */}
       {scenario !== null && (
         <Comparison
           key={commands.map((command) => `${command.at} ${command.do}`).join()}
@@ -66,7 +69,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
   const runButton = useRef<HTMLButtonElement>(null);
   const runExample = () => {
     const to = seconds(example.until);
-    // The example's button goes away, and the one that takes the focus is disabled until then.
+    // Render synchronously before moving the focus: the example's button disappears, and the Run button is disabled until the render.
     flushSync(() => {
       setUntil(to);
       change(example.changes);
@@ -74,7 +77,7 @@ function Comparison({ scenario }: { scenario: ScenarioDoc }) {
     });
     runButton.current?.focus();
   };
-  // A link to a comparison shows it at once.
+  // If the page was opened from a link to a comparison, start the comparison at once.
   const begin = useRef(() => {
     if (!isEmpty && store.getState().variant === null) run(changes, until);
   });
@@ -153,7 +156,7 @@ function Answer({ progress, linkError }: { progress: UiState['variant']; linkErr
   );
 }
 
-/** What a reader wants to know first: what differs beyond chance, and how each run went. */
+/** The summary of a comparison: the differences beyond random variation, and each run's outcome. */
 function Findings({ sides }: { sides: Sides }) {
   const isTooSoon = endsTooSoon(sides.a.scenario, sides.b.scenario, sides.b.report.outcome);
   return (

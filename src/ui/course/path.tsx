@@ -14,14 +14,14 @@ import { useWindowSize } from '../widgets/use-venue.ts';
 import { WriteScene } from './scene/write-scene.tsx';
 import './course.css';
 
-/** The width of a step in the header. */
+/** The width in pixels of one course step's button in the header. */
 const STEP_PX = 92;
-/** What the title needs beyond the least that a header keeps for it. */
+/** The extra width that a path's title needs beyond the minimum that the header reserves for a title. */
 const LONGER_TITLE_PX = 130;
-/** The header without the steps. In a narrower window they have a row of their own. */
+/** The width of the header without the step buttons. If the window is too narrow for both, the buttons get a row of their own. */
 const HEADER_PX = 690;
 
-/** A step of the course: a lesson, under the names of its path's steps. */
+/** The screen for one step of the course: its lesson, below a navigation bar of the path's steps. */
 export function Path({ screen }: { screen: Extract<Screen, { kind: 'path' }> }) {
   const { design, step, brokenRule } = screen;
   const page = usePage();
@@ -108,7 +108,10 @@ function Steps({ design, step, names }: PathPlace & { names: readonly string[] }
   );
 }
 
-/** To the next step, the next lesson, or at last the course's list. An embed has no list, and begins again. */
+/**
+ * Returns the label and action of the Next button: the next step, the next path, or finally the course's list. An embedded page has no
+ * list, and restarts at Basics.
+ */
 function wayOn(page: Page, { design, step }: PathPlace, isEmbedded: boolean) {
   const name = Object.values(say.paths.steps[design])[step];
   if (name !== undefined)

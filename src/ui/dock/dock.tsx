@@ -7,7 +7,10 @@ import { Splitter } from './splitter.tsx';
 import { Tabs } from './tabs.tsx';
 import { Tool } from './tool.tsx';
 
-/** The tools under the stage. Closed, it is a bar that names them. The inspector also stands beside another tool while something is selected. */
+/**
+ * The panel of tools under the stage. When closed, it is a bar of their tabs. While something is selected, the inspector is shown beside
+ * the open tool.
+ */
 export function Dock() {
   const shown = useUi((state) => state.tool);
   const hasSelection = useUi((state) => state.selection !== null);

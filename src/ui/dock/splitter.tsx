@@ -8,10 +8,10 @@ import { useWindowSize } from '../widgets/use-venue.ts';
 
 const STEP_PX = 20;
 const LARGE_STEP_PX = 100;
-/** A separator that has a value is a widget, not an ornament (ARIA: window splitter). */
+/** Makes the separator focusable: in ARIA's window splitter pattern, a separator with a value is an interactive widget. */
 const FOCUSABLE = { tabIndex: 0 } as const;
 
-/** The dock's upper edge. A drag or the arrow keys move it; Enter or a double click restores the usual height. */
+/** The dock's upper edge. A drag or the arrow keys resize the dock; Enter or a double click restores the default height. */
 export function Splitter() {
   const { store } = usePage();
   const line = useRef<HTMLHRElement>(null);

@@ -27,10 +27,13 @@ const COMPONENTS: Readonly<Record<ToolId, ComponentType>> = {
   console: late(async () => (await import('../panels/console-panel.tsx')).ConsolePanel),
 };
 
-/** These show what the document says. They stay while it is run again, and keep their search and their focus. */
+/**
+ * The tools that show the document rather than the run. They stay mounted while the document is run again, and so keep their search text
+ * and focus.
+ */
 const OF_DOCUMENT: readonly ToolId[] = ['rules', 'script', 'inspector'];
 
-/** One tool, which fills its parent. It is fetched when it is first shown. */
+/** Renders one tool of the dock, filling its parent. The tool's code is loaded when it is first shown. */
 export const Tool = memo(function Tool({ id }: { id: ToolId }) {
   const isWaiting = useUi(({ opening, shown }) => opening !== null || shown === null);
   const Shown = COMPONENTS[id];

@@ -4,7 +4,7 @@ import { showTool } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { Menu, MenuItem } from '../widgets/menu.tsx';
 
-/** The tools that have no room for a tab. */
+/** The menu of the dock's tools that have no room for a tab. */
 export function ToolsMenu({
   tools,
   canClose,

@@ -24,7 +24,10 @@ const STEPS: Readonly<Record<string, readonly [number, number]>> = {
 };
 const depends = (state: UiState) => [state.heat, state.heatBy, state.cursor, state.selection, state.marks];
 
-/** Key space × time: where the writes go, how old the resolved ts is, who leads; splits and merges as lines. */
+/**
+ * A heat map of key space over time, coloured by write rate, resolved-ts lag or leader. Region boundaries are lines, which show splits and
+ * merges.
+ */
 export function HeatTool() {
   const { store, controller } = usePage();
   const pane = useRef<HTMLDivElement>(null);
@@ -71,7 +74,7 @@ export function HeatTool() {
     pointermove: (event) => setFocus(placeOf(event)),
     pointerleave: () => setFocus(null),
     click: (event) => {
-      // A click made by the keyboard has been dealt with as a key.
+      // Ignore a click that the keyboard produced: the keydown handler has already handled it.
       if (event.detail === 0) return;
       const place = placeOf(event);
       if (place !== null) goTo(place);

@@ -2,7 +2,10 @@ import { describe, expect, it } from 'vitest';
 import type { HeatWindow } from '../../model/heat.ts';
 import { cellAt, layoutHeat, moved, placeAt } from './layout-heat.ts';
 
-/** Two columns of four bands: one Region of all, then Region 1 of three bands and Region 2 of the last. */
+/**
+ * A heat map with two time columns of four key bands. In the first, one Region covers all bands; in the second, Region 1 has three and
+ * Region 2 the last.
+ */
 const HEAT: HeatWindow = {
   from: 0,
   columnUs: 5_000_000,

@@ -8,7 +8,7 @@ export interface HeatLayout {
   readonly plot: Rect;
   readonly columnW: number;
   readonly bandH: number;
-  /** What the darkest colour means; 0 when there is nothing. */
+  /** The value that gets the darkest colour; 0 if no cell has a positive value. */
   readonly top: number;
   x(at: SimTime): number;
   timeAt(x: number): SimTime;
@@ -23,7 +23,7 @@ const LEFT = 76;
 const RIGHT = 16;
 const TOP = 4;
 const BOTTOM = 20;
-/** A run that has just begun does not stretch over the whole width. */
+/** The shortest time span of the heat map's axis, so that a run that has just begun is not stretched over the whole width. */
 const SPAN_MIN_US = 10_000_000;
 
 export function layoutHeat(heat: HeatWindow, by: HeatBy, width: number, height: number): HeatLayout {
@@ -44,7 +44,7 @@ export function layoutHeat(heat: HeatWindow, by: HeatBy, width: number, height: 
   };
 }
 
-/** Near the largest value: a single outlier must not bleach everything else. */
+/** Returns the top of the colour scale: the 98th percentile of the positive values, so that one outlier does not make all other cells pale. */
 function topOf(heat: HeatWindow, by: HeatBy): number {
   if (by === 'leader') return 0;
   const values = Array.from(by === 'writes' ? heat.writes : heat.lags).filter((value) => value > 0);
@@ -52,7 +52,7 @@ function topOf(heat: HeatWindow, by: HeatBy): number {
   return values[Math.floor((values.length - 1) * 0.98)] ?? 0;
 }
 
-/** The cell under a point, null outside of what is known. Keys grow downwards. */
+/** Returns the heat map's cell under a point, or null outside the recorded cells. Keys increase downwards. */
 export function placeAt(heat: HeatWindow, layout: HeatLayout, point: Point): HeatPlace | null {
   const { plot, columnW, bandH } = layout;
   const column = Math.floor((point.x - plot.x) / columnW);
@@ -61,7 +61,10 @@ export function placeAt(heat: HeatWindow, layout: HeatLayout, point: Point): Hea
   return inside ? { column, band } : null;
 }
 
-/** One cell on, staying inside; from nowhere, the newest cell in the middle. */
+/**
+ * Moves the focused cell by some columns and bands, staying inside the map. If no cell is focused, returns the middle cell of the newest
+ * column.
+ */
 export function moved(
   heat: HeatWindow,
   from: HeatPlace | null,
@@ -85,7 +88,7 @@ export interface HeatCell {
   readonly to: SimTime;
   readonly startWords: string;
   readonly endWords: string;
-  /** Writes of the whole Region, not only of this band. */
+  /** Writes per second to the whole Region, not only to this band of keys. */
   readonly regionWrites: number;
 }
 

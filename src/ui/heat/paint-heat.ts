@@ -10,7 +10,7 @@ import type { Palette } from '../theme/palette.ts';
 import type { Brush } from '../base/canvas.ts';
 import type { HeatLayout, HeatPlace } from './layout-heat.ts';
 
-/** Where the scale has its middle colour. */
+/** The position of the middle colour on the colour scale, as a fraction of the scale. */
 const MIDDLE_SHARE = 0.35;
 const AXIS_FONT = { px: 11, mono: true };
 
@@ -22,7 +22,10 @@ export interface HeatOptions {
   readonly focus: HeatPlace | null;
 }
 
-/** Colour of a cell: water grows deep with writes, amber with lag, one hue a store. */
+/**
+ * Returns the function that colours a heat map's cell: deeper blue for more writes, deeper magenta for more lag, or one hue for each leader's
+ * store.
+ */
 export function heatColour(
   colours: Palette,
   by: HeatBy,
@@ -51,7 +54,7 @@ export function heatColour(
   return (value) => (value < 0 ? colours.hatch : scale(value));
 }
 
-/** The scale from 0 to `top` as a CSS gradient. */
+/** Returns the heat map's colour scale as a CSS gradient, for the legend. */
 export function heatGradient(colours: Palette, by: HeatBy): string {
   const colour = heatColour(colours, by, 1);
   const stops = [0, MIDDLE_SHARE, 1].map((share) => `${colour(share, 0)} ${share * 100}%`);
@@ -108,7 +111,7 @@ function paintCells(
     for (let b = 0; b < heat.bands;) {
       const cell = column * heat.bands + b;
       let end = b + 1;
-      // One rectangle a Region: its bands have one colour.
+      // Draw one rectangle for each Region, since all its key bands have the same colour.
       while (end < heat.bands && heat.regions[column * heat.bands + end] === heat.regions[cell]) end++;
       const y = plot.y + b * bandH;
       ctx.fillStyle = colour(values[cell] ?? 0, heat.leaders[cell] ?? 0);
@@ -122,7 +125,7 @@ function paintCells(
   for (const { x, y, w, h } of selected) for (const edge of [y, y + h]) ctx.fillRect(x, edge - 1, w, 2);
 }
 
-/** Lines between Regions, so that a split or a merge is seen as a line that begins or ends. */
+/** Draws the boundaries between Regions, so that a split appears as a line that begins, and a merge as a line that ends. */
 function paintBoundaries(
   ctx: Brush,
   heat: HeatWindow,

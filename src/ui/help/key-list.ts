@@ -1,6 +1,6 @@
 import type { Strings } from '../strings/en/index.ts';
 
-/** The keys that the help and the reference list, each with the name of its words. */
+/** The keyboard shortcuts that the help dialog and the reference list, each with the id of its description. */
 export const KEYS: readonly (readonly [readonly string[], keyof Strings['guide']['keys']])[] = [
   [['Space'], 'play'],
   [['.'], 'event'],

@@ -11,7 +11,7 @@ import { say, tell } from '../strings/index.ts';
 import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { SubjectPicture } from '../pictures/subject-picture.tsx';
 
-/** The grid has at least so many places, and grows by so many. With more, a low window scrolls the first row out of sight. */
+/** The grid of trial dots has at least this many cells, and grows by as many. With more, a short window scrolls the first row out of sight. */
 const PLACES = 40;
 
 function Card({
@@ -37,7 +37,7 @@ function Card({
   );
 }
 
-/** A dot for each trial. */
+/** The card that shows a dot for each trial of the hunt, and how much of the budget is spent. */
 export function DotsCard({
   dots,
   shown: { plan, state },
@@ -52,7 +52,7 @@ export function DotsCard({
   const [unrelated] = state.unrelated;
   const words = say.hunt.dots;
   const percent = Math.min(100, Math.floor((100 * state.tried.events) / plan.budget));
-  // The smallest grid of this shape that has room for all.
+  // Use the fewest columns that fit all dots while keeping the grid's aspect ratio.
   const columns = Math.min(30, Math.ceil(10 * Math.sqrt(places / PLACES)));
   return (
     <Card number={1} name={words.name} note={words.note(failed, dots.length)}>
@@ -101,7 +101,10 @@ export function DotsCard({
   );
 }
 
-/** The steps of the failing run, struck out as it shrinks; until there is one, what has been tried. */
+/**
+ * The card that lists the failing run's commands, and strikes out those that shrinking removes. Until a run fails, it shows the actions
+ * tried.
+ */
 export function ShrinkCard({
   state: { find, shrunk, futures },
   actions,
@@ -152,7 +155,7 @@ export function ShrinkCard({
 
 const TRIED_MAX = 9;
 
-/** By the names that links and the command line use. */
+/** A bar chart of how often the hunt tried each action, labelled with the names that links and the command line use. */
 function Tried({ actions }: { actions: Counts }) {
   const counts = Object.entries(actions).sort(([, a], [, b]) => b - a);
   const most = counts[0]?.[1];
@@ -173,14 +176,14 @@ function Tried({ actions }: { actions: Counts }) {
   );
 }
 
-/** Whether a user of the system could have seen the damage. A goal that was met has none. */
+/** Says whether a client or target could have noticed the violation. Renders nothing if the hunt only met a goal, such as a lag limit. */
 function Noticed({ shrunk: { finding, noticed } }: { shrunk: NonNullable<Session['state']['shrunk']> }) {
   const words = say.hunt.damage;
   if (finding.says === null || noticed === undefined) return null;
   return <p>{noticed.length === 0 ? words.unnoticed : words.noticed}</p>;
 }
 
-/** What is at fault, where the hunt can tell: the rule that is off, or the system as it is. */
+/** Says what caused the failure, if the hunt can tell: the rule that is off, or the system with all its rules on. */
 function Blame({ find, plan }: { find: Find; plan: HuntPlan }) {
   const words = say.hunt.damage;
   if (find.control === 'clean')

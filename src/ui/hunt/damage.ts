@@ -12,17 +12,17 @@ import type { Picture } from '../subjects/picture.ts';
 import { recordsFor } from '../subjects/subject.ts';
 import type { Subject } from '../subjects/subject.ts';
 
-/** What a failing run leads to. */
+/** The illustration of what goes wrong in a hunt's failing run. */
 export interface DrawnDamage {
-  /** The picture of the cause, or where there is none the receipt of a wrong read or row. */
+  /** A picture of the failure's cause or, if there is none, the receipt that shows a wrong read or row. */
   readonly shown: { readonly receipt: Receipt } | { readonly picture: Picture };
-  /** The violation that is shown; it may follow the one that ended the trial. Null: no check reported any. */
+  /** The violation that is shown, which may come after the one that ended the trial. Null if no check reported a violation. */
   readonly says: ViolationStatement | null;
 }
 
 const BUDGET_MS = 200;
 
-/** Plays a failing run with its history, and draws the damage as Now break it would. */
+/** Replays a failing run in a spare engine with its trace kept, and illustrates the violation as the "Now break it" screen would. */
 export async function drawDamage(
   startEngine: () => SpareEngine,
   { scenario: given, finding }: Failing,
@@ -53,7 +53,10 @@ export async function drawDamage(
   }
 }
 
-/** A lag or a hang shows in what stands still, whatever the scenario is about. Null for other finds. */
+/**
+ * Returns the view that shows what is stalled if the hunt found a hang or a lag other than write latency, whatever the scenario is about.
+ * Otherwise null.
+ */
 function whatStalls(finding: Finding, goal: RunCondition): Subject | null {
   if (goal.on === 'lag') return goal.of === 'write' ? null : { is: 'tide' };
   if (!isHang(finding)) return null;

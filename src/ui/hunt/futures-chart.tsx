@@ -15,7 +15,7 @@ type Open = (scenario: ScenarioDoc, at: SimTime) => void;
 const LATERS: readonly Later[] = ['dropped', 'kept'];
 const LANES_MAX = 4;
 
-/** Along the shrunk run: from each moment, how many futures fail. */
+/** For each moment of the shrunk failing run, shows how many of the random continuations (futures) from that moment fail. */
 export function FuturesChart({ state, onOpen }: { state: HuntState; onOpen: Open }) {
   const { shrunk, futures } = state;
   const [later, setLater] = useState<Later>('dropped');
@@ -122,7 +122,7 @@ function Plot({
             return (
               <li key={index}>
                 <i style={{ left: `${left}%`, width: `${right - left}%` }} />
-                {/* The words stand where there is more room. */}
+                {/* A command's label goes left of its start if the start is near the right edge. */}
                 <span
                   data-left={left > 60 || undefined}
                   style={left > 60 ? { left: 0, right: `${100 - left}%` } : { left: `${left}%`, right: 0 }}
@@ -137,7 +137,10 @@ function Plot({
   );
 }
 
-/** Two arcs of six, from left to right, in a box of 100 × 100 whose stems begin at the bottom. */
+/**
+ * The positions of the twelve dots that represent futures: two arcs of six, from left to right, in a 100 × 100 box. Their stems begin at
+ * the bottom.
+ */
 const BLOSSOMS = [
   [12, 32],
   [19, 55],
@@ -154,7 +157,7 @@ const BLOSSOMS = [
 ] as const;
 
 function Bouquet({ branching }: { branching: Branching }) {
-  // Those that fail stand together, so that their share is seen.
+  // Group the failing futures on the right, so that their share is easy to see.
   const escapes = branching.fails.filter((fails) => !fails).length;
   return (
     <svg viewBox="0 0 100 100" preserveAspectRatio="xMidYMax meet" aria-hidden="true">

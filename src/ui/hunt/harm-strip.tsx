@@ -4,12 +4,15 @@ import { say, tell } from '../strings/index.ts';
 
 interface HarmProps {
   readonly state: HuntState;
-  /** A hunt that ends with an error stays in its phase. */
+  /** True while the hunt is running. The phase alone does not say so, since a hunt that ends with an error stays in its phase. */
   readonly isWorking: boolean;
   readonly onOpen: (harmful: Failing) => void;
 }
 
-/** Where the find breaks only an internal invariant: the run in which a client or target is harmed, or that there was none. */
+/**
+ * Shown if the hunt's failing run breaks only an internal invariant: offers a run in which a client or target is harmed, or says that none
+ * was found.
+ */
 export function HarmStrip({ state, isWorking, onOpen }: HarmProps) {
   const { harm } = state;
   if (harm === null) return null;
@@ -35,7 +38,10 @@ export function HarmStrip({ state, isWorking, onOpen }: HarmProps) {
   );
 }
 
-/** The futures begin only once the hunt for the harm has used up its budget. */
+/**
+ * Returns why no harmful run is shown. The futures are computed only after the search for harm has used up its budget, so they mean that it
+ * found none.
+ */
 function whyNone({ futures }: HuntState, isWorking: boolean): 'hunting' | 'stopped' | 'none' {
   if (futures !== null) return 'none';
   return isWorking ? 'hunting' : 'stopped';

@@ -27,10 +27,13 @@ import { MarksChart } from './marks-chart.tsx';
 import { SearchForm } from './search-form.tsx';
 import './hunt.css';
 
-/** A run is watched from so long before what it is opened for. */
+/** A run opened from the hunt starts this long before the moment of interest. */
 const LEAD_US = US_PER_S;
 
-/** The search for a failing run, its shrinking, its damage, and the moment from which it was inevitable. */
+/**
+ * The screen of a hunt: the search for a failing run, the shrinking of that run, its violation, and the moment from which failure was
+ * inevitable.
+ */
 export function HuntScreen({ request }: { request: HuntRequest }) {
   const page = usePage();
   const venue = useVenue();
@@ -39,7 +42,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   const { plan, state, error } = shown;
   const isWorking = state.phase !== 'done' && error === null;
   const { dots, tried } = allTrials(shown);
-  // With a rule off the find is often a few runs away, so the marks matter only if there is none.
+  // With a rule off, a failure is often only a few trials away, so coverage is shown only once such a hunt has ended without one.
   const showsMarks = state.find === null && (plan.off.length === 0 || !isWorking);
   const leave = () => page.store.setState(({ screen }) => ({ screen: withoutHunt(screen) }));
   useWhileVisible(session);
@@ -54,7 +57,7 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   };
   const watchFailure = ({ scenario, finding }: Failing) => {
     const isRules = state.find?.control === 'clean' && finding.says !== null;
-    // The control had all rules on, so it singles one out only if no other was off.
+    // The control run had all rules on, so it blames a particular rule only if that was the only rule off.
     const breaking = plan.off.length === 1 ? (rule?.id ?? null) : WHY;
     return watch(scenario, scenario.commands[0]?.at ?? finding.at, isRules ? breaking : null);
   };
@@ -131,12 +134,12 @@ export function HuntScreen({ request }: { request: HuntRequest }) {
   );
 }
 
-/** A hunt about one rule has its goal and its place already. */
+/** True if the user may choose the hunt's goal and scenario. A hunt about one rule has both fixed. */
 function hasChoices(request: HuntRequest): boolean {
   return 'scenario' in request ? request.brokenRule === undefined : 'drawn' in request;
 }
 
-/** The story of the rule, as long as the hunt has no find. */
+/** Returns the story that is known to fail without the hunt's rule; null once the hunt has found a failure of its own. */
 function knownFailureOf({ plan, state, earlier }: Session): ScenarioDoc | null {
   const hasFound = state.find !== null || earlier.dots.some(({ outcome }) => outcome === 'failed');
   return hasFound ? null : libraryDoc(storyLeftOut(plan) ?? '');
@@ -168,7 +171,7 @@ function sentenceOf({ plan, state, earlier, error }: Session): string {
   );
 }
 
-/** A hunt works only while somebody can see it. The run behind it stands still. */
+/** Runs the hunt only while its screen is mounted and the tab is visible. Also pauses the open run behind the screen. */
 function useWhileVisible(session: HuntSession): void {
   const { controller } = usePage();
   useEffect(() => {
@@ -190,7 +193,7 @@ function useEscape(act: () => void): void {
       const { dialog, paletteOpen } = store.getState();
       if (key === 'Escape' && dialog === null && !paletteOpen) act();
     };
-    // Before a dialog closes on the same key.
+    // Listen in the capture phase, to see whether a dialog is open before the same Escape closes it.
     window.addEventListener('keydown', onKey, { capture: true });
     return () => window.removeEventListener('keydown', onKey, { capture: true });
   }, [store, act]);
@@ -202,7 +205,7 @@ function titleOf(plan: HuntPlan): string {
   return isDrawn(plan) ? titleIn(search.drawn) : say.header.hunt;
 }
 
-/** Its link is that of the failing run, once there is one. */
+/** The hunt screen's header. Its Copy link button links to the failing run, and is disabled until there is one. */
 function HuntHeader({ title, failing }: { title: string; failing: Failing | null }) {
   const page = usePage();
   const copyLink = ({ scenario, finding, print }: Failing) =>

@@ -11,7 +11,10 @@ const SUBSYSTEMS = [...new Set(SOMETIMES_IDS.map(subsystemOf))].map((name) => ({
   marks: SOMETIMES_IDS.filter((mark) => subsystemOf(mark) === name),
 }));
 
-/** How much a hunt without a find has covered. Unfolded, it has a square for each mark, and the names of those that no trial has reached. */
+/**
+ * Shows the coverage of a hunt that has found no failure. Expanded, it has a square for each coverage point, and lists the points that no
+ * trial reached.
+ */
 export function MarksChart({ tried }: { tried: Tried }) {
   const words = say.hunt.marks;
   const [isOpen, setOpen] = useState(false);

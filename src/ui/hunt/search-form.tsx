@@ -10,7 +10,7 @@ import type { Search } from './session.ts';
 const SECONDS = [1, 2, 5, 10, 30, 60];
 const FIRST_MS = 5_000;
 
-/** Where to search, and what counts as a failure. */
+/** The form that chooses which scenarios a hunt searches, and what counts as a failure. */
 export function SearchForm({
   plan,
   onChange,

@@ -8,32 +8,35 @@ import { drawDamage } from './damage.ts';
 import type { DrawnDamage } from './damage.ts';
 import { Pool, workersFor } from '../state/pool.ts';
 
-/** With no rule off a failure is rare: some planted bugs take hundreds of trials. This budget allows about 1,500. */
+/**
+ * The budget of a hunt in random scenarios, about 1,500 trials. With no rule off a failure is rare: some planted bugs take hundreds of
+ * trials.
+ */
 const DRAWN_BUDGET = 10 * DEFAULT_BUDGET;
 
 export type TrialsSoFar = Pick<HuntState, 'dots' | 'tried'>;
 
 const NO_TRIALS: TrialsSoFar = { dots: [], tried: NOTHING_TRIED };
 
-/** What a visitor may change in a plan. */
+/** The fields of a hunt's plan that the user may change. */
 export type Search = Pick<HuntPlan, 'goal' | 'seed'>;
 
 export interface Session {
   readonly plan: HuntPlan;
   readonly state: HuntState;
-  /** The trials from before "Hunt on". */
+  /** The trials from before the user pressed "Hunt on" to continue the hunt. */
   readonly earlier: TrialsSoFar;
-  /** Null until shrinking is over. */
+  /** The illustration of the failure; null until shrinking is over. */
   readonly damage: DrawnDamage | null;
   readonly error: string | null;
 }
 
-/** The trials from before and after "Hunt on". */
+/** Returns all trials of the hunt, from both before and after the user pressed "Hunt on". */
 export function allTrials({ earlier, state }: Session): TrialsSoFar {
   return { dots: [...earlier.dots, ...state.dots], tried: addTried(earlier.tried, state.tried) };
 }
 
-/** Whether the hunt has neither a scenario nor a rule off. */
+/** True if the hunt searches randomly generated scenarios: it has no scenario of its own, and no rule off. */
 export function isDrawn({ scenario, off }: HuntPlan): boolean {
   return scenario === null && off.length === 0;
 }
@@ -43,30 +46,36 @@ function planOf(request: HuntRequest): HuntPlan {
   if ('rule' in request) return { ...plan, off: [request.rule] };
   if ('drawn' in request) return { ...plan, budget: DRAWN_BUDGET };
   const { scenario, brokenRule } = request;
-  // A scenario does not list a rule that is off by default.
+  // Add the broken rule explicitly, since a scenario does not list a rule that is off by default.
   const { off } = scenario.rules;
   return { ...plan, scenario, off: brokenRule === undefined ? off : [...new Set([brokenRule, ...off])] };
 }
 
-/** A find is reported while the phase is still `hunting`. Its long run is not worth drawing. */
+/**
+ * Returns the shrunk failing run, or null until shrinking is over. A failure is already reported in the `hunting` phase, but its long run
+ * is not worth drawing.
+ */
 function shrunkOf({ phase, shrunk }: HuntState): Shrunk | null {
   return phase === 'hunting' || phase === 'shrinking' ? null : shrunk;
 }
 
 const sessions = new WeakMap<HuntRequest, HuntSession>();
 
-/** A hunt outlives its screen, so that one can watch a run of it and come back. */
+/**
+ * Returns the session of a hunt request, creating it once. A session outlives its screen, so the user can watch one of its runs and come
+ * back.
+ */
 export function sessionFor(page: Page, request: HuntRequest): HuntSession {
   const session = sessions.get(request) ?? new HuntSession(page, request);
   sessions.set(request, session);
   return session;
 }
 
-/** One hunt of the page. It works only between `resume` and `pause`. */
+/** Runs one hunt in the page's workers, and holds its state. It computes only between `resume` and `pause`. */
 export class HuntSession {
   readonly store;
   private pool: Pool<HuntJob, HuntAnswer> | null = null;
-  /** Owns the worker that draws the damage. */
+  /** Aborting this controller ends the worker that computes the failure's illustration. */
   private drawing = new AbortController();
 
   constructor(

@@ -3,15 +3,21 @@ import type { Find, Shrunk } from '../../hunt/index.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 
-/** A line of the list that shrinking strikes out. `index` is the place of its first command among those of the find. */
+/**
+ * A row in the list of a failing run's commands: kept, struck out by shrinking, or several struck ones folded. `index` is that of its first
+ * command in the unshrunk run.
+ */
 export type StepRow =
   | { readonly is: 'kept' | 'struck'; readonly index: number; readonly command: ScenarioCommand }
   | { readonly is: 'folded'; readonly index: number; readonly count: number };
 
-/** More rows than these do not fit without scrolling. */
+/** The most rows that the list of commands can show without scrolling. */
 const ROWS_MAX = 10;
 
-/** Every command of the find. While the list is too long, its longest stretch of struck commands is folded into one row. */
+/**
+ * Returns rows for all commands of the failing run. While the list is too long, the longest sequence of struck commands is folded into one
+ * row.
+ */
 export function stepRows(
   find: Pick<Find, 'scenario'>,
   { scenario, kept }: Pick<Shrunk, 'scenario' | 'kept'>,
@@ -38,16 +44,16 @@ export function stepRows(
   return stretches.flat();
 }
 
-/** A command, and how long what it began lasts. */
+/** A command, and how long its effect lasts. */
 export interface Lane {
   readonly command: ScenarioCommand;
-  /** `end`: nothing ends it. Null: it is over at once. */
+  /** When the command's effect ends: `end` if no later command ends it, null if the effect has no duration. */
   readonly until: SimTime | 'end' | null;
 }
 
 const LASTING: ReadonlySet<string> = new Set(['fault', 'kill', 'killAz', 'pause', 'pauseChangefeed']);
 
-/** One lane for each command, but for those that only end another. */
+/** Returns a lane for each command, except for commands that only end the effect of another. */
 export function lanesOf(commands: readonly ScenarioCommand[]): readonly Lane[] {
   const ends = endsOf(commands);
   return commands

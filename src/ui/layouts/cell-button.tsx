@@ -6,14 +6,14 @@ import { logScale } from '../chart/scales.ts';
 import { cellWords, shareOf } from './words.ts';
 
 const END_MS = WATCHED_UNTIL / US_PER_MS;
-/** All curves share it, so that they can be compared. */
+/** The latency scale in ms that all sparklines share, so that they can be compared. */
 const SCALE = logScale(2, 600);
 
 interface CellProps {
   readonly cell: Cell;
-  /** What failed, where the row has a cell for each place. */
+  /** The name of the zone, city or link that failed. Set only if the row has a cell for each place. */
   readonly place?: string;
-  /** The layout and the failure, for a screen reader. */
+  /** The names of the layout and the failure, for a screen reader. */
   readonly name: string;
   readonly isOpen: boolean;
   readonly onClick: () => void;
@@ -49,12 +49,15 @@ export function CellButton({ cell, place, name, isOpen, onClick }: CellProps) {
   );
 }
 
-/** The first seed, unless only a later one needs a person. */
+/** Returns the run that represents a cell: the first seed's, unless only a later seed needs an operator to act. */
 export function runToShow({ runs, remedy }: Cell): FailureRun {
   return runs.find((run) => run.remedy === remedy) ?? runs[0];
 }
 
-/** The times without service, in ms. A client that gives a write up begins another, so a stop without an end has holes that mean nothing. */
+/**
+ * Returns a run's intervals without service, in ms. An outage that needs an operator is one interval: its gaps have meaningless holes,
+ * where a client gave up a write and began another.
+ */
 export function stopsOf({ gaps, remedy }: FailureRun): (readonly [number, number])[] {
   const [first] = gaps;
   if (remedy !== null && first !== undefined) return [[first[0], END_MS]];
@@ -68,7 +71,7 @@ function Sparkline({ run }: { run: FailureRun }) {
   const stretches: { x: number; y: number }[][] = [[]];
   for (const [second, ms] of run.curve.entries()) {
     if (!isServed(second)) stretches.push([]);
-    // The first second opens the accounts.
+    // Skip the first second, in which the bank workload creates its accounts.
     else if (ms !== null && second > 0)
       stretches.at(-1)?.push({ x: second + 0.5, y: 1 - SCALE.heightOf(ms) });
   }

@@ -20,7 +20,7 @@ import type { Column } from './columns.ts';
 import { LayoutMap } from './layout-map.tsx';
 import { cellWords, msOf, placeOf, reasonOf, spanOf, titleOf } from './words.ts';
 
-/** An open cell: what failed, why it went so, a chart of its writes, and each seed to watch. */
+/** The details of an expanded cell: what failed, an explanation of the result, a chart of write latency, and a button to watch each seed. */
 export function CellDetail({ column, cell }: { column: Column; cell: Cell }) {
   const page = usePage();
   const { layout, load } = column;
@@ -73,7 +73,7 @@ export function CellDetail({ column, cell }: { column: Column; cell: Cell }) {
   );
 }
 
-/** The median write of each second, in the slowest Region. */
+/** Plots the median write latency of each second, in the slowest Region. */
 function WritesChart({ run }: { run: FailureRun }) {
   const area = useRef<HTMLDivElement>(null);
   const size = useSize(area);

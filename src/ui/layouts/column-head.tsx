@@ -14,7 +14,7 @@ import { titleOf } from './words.ts';
 import { ownTimersOf, wasPasted } from '../../scenario/layouts/layout.ts';
 import { PlacesDialog } from './places-dialog.tsx';
 
-/** How long the run is that the builder gets. */
+/** The length of the run that opens in the builder when the user edits a layout. */
 const BUILDER_US = 20_000_000;
 
 interface HeadProps {
@@ -25,7 +25,7 @@ interface HeadProps {
   readonly children?: ReactNode;
 }
 
-/** A layout's name and map, with the menu that changes it. */
+/** The head of a layout's column: the layout's name and map, with the menu that changes it. */
 export function ColumnHead({ column, lost, children, ...props }: HeadProps) {
   const { done, all } = progressOf(column);
   const words = say.layouts;

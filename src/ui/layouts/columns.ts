@@ -13,21 +13,21 @@ import type { Page } from '../state/page.ts';
 import { Pool, workersFor } from '../state/pool.ts';
 import { toSparse } from '../../scenario/document/sparse.ts';
 
-/** One layout under one load, and as much of its runs as is known. */
+/** A column of the comparison: one cluster layout under one load, with the results of its runs so far. */
 export interface Column {
   readonly preset: PresetId | null;
   readonly layout: ScenarioDoc;
   readonly load: LayoutLoad;
-  /** The settings of its document that it does not use. */
+  /** The settings of the source scenario that the comparison of layouts ignores. */
   readonly dropped: readonly string[];
   known: KnownRuns;
-  /** Why it cannot be run. */
+  /** Why the layout cannot be run; null if it can. */
   problem: string | null;
 }
 
 const RECORDED = import.meta.glob<KnownRuns>('./recorded/*.json', { import: 'default' });
 
-/** Runs outlive the screen, so that one can watch a cell and come back. */
+/** A cache of columns and their results. It outlives the screen, so the user can watch a cell's run and come back. */
 const kept = new Map<string, Column>();
 
 function columnFor(choice: PresetId | ScenarioDoc, load: LayoutLoad): Column {
@@ -48,7 +48,7 @@ function columnFor(choice: PresetId | ScenarioDoc, load: LayoutLoad): Column {
   return column;
 }
 
-/** The columns of a request. Presets are fetched, and the others run by workers while the screen is open. */
+/** Returns a column for each requested layout. Presets load recorded results; other layouts are run by workers while the screen is open. */
 export function useColumns({ of, load }: LayoutsRequest): readonly Column[] {
   const page = usePage();
   const columns = useMemo(() => of.map((choice) => columnFor(choice, load)), [of, load]);
@@ -66,7 +66,7 @@ export function useColumns({ of, load }: LayoutsRequest): readonly Column[] {
   return columns;
 }
 
-/** How many of its runs are known, and how many it has. */
+/** Returns how many of a column's runs have finished, and how many it has in all. */
 export function progressOf({ layout, known, problem }: Column): { done: number; all: number } {
   if (problem !== null) return { done: 0, all: 0 };
   const runs = runsOf(layout);
@@ -88,7 +88,7 @@ async function fetchRecorded(column: Column): Promise<void> {
     column.known = (await RECORDED[`./recorded/${column.preset}.${column.load}.json`]?.()) ?? {};
 }
 
-/** Seed by seed, so that every cell has a figure before any has a range. */
+/** Runs the columns that are not presets, seed by seed, so that every cell has a first value before any has a range. */
 async function play(
   columns: readonly Column[],
   pool: Pool<LayoutJob, LayoutAnswer>,

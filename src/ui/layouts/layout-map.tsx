@@ -9,12 +9,12 @@ import { distanceWords } from '../strings/format.ts';
 import { say } from '../strings/index.ts';
 import { cityName } from './words.ts';
 
-/** A zone with more stores shows so many, and their number. */
+/** The most store icons drawn for a zone. A zone with more stores also shows their number. */
 const MARKS_MAX = 4;
 
 export type StoreMark = 'leads' | 'follows' | 'second';
 
-/** Cities as boxes around their zones, with a mark for each store. Zones in `lost` are hatched. */
+/** Draws a layout's cities as boxes around their zones, with an icon for each store. Zones in `lost` are hatched. */
 export function LayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; lost?: readonly string[] }) {
   const cities = citiesOf(layout);
   const marks = marksOf(layout);
@@ -62,7 +62,10 @@ export function LayoutMap({ layout, lost = [] }: { layout: ScenarioDoc; lost?: r
   );
 }
 
-/** Leaders are where a rule puts them, else wherever a voter may lead. */
+/**
+ * Returns an icon for each store. A store counts as leading if a placement rule puts leaders on it or, without a leader rule, if it may
+ * hold a voter.
+ */
 function marksOf({ cluster }: ScenarioDoc): { az: string; mark: StoreMark; n: number }[] {
   const rules = firstRules(cluster)?.[0]?.rules;
   const role = rules?.some((rule) => rule.role === 'leader') === true ? 'leader' : 'voter';

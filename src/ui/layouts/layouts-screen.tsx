@@ -27,19 +27,19 @@ import { placeOf, titleOf } from './words.ts';
 import './layouts.css';
 import { ownTimersOf } from '../../scenario/layouts/layout.ts';
 
-/** Below this width one failure is shown at a time. */
+/** The least window width for the full table. A narrower window shows one kind of failure at a time. */
 const TABLE_PX = 900;
 
-/** What the table and the list of a phone both get. */
+/** The props shared by the wide table and the phone's paged list. */
 interface View {
   readonly request: LayoutsRequest;
   readonly columns: readonly Column[];
-  /** The cell that is open: the index of its column, and its failure. */
+  /** The expanded cell, given by the index of its column and the id of its failure; null if none is expanded. */
   readonly opened: { readonly index: number; readonly id: string } | null;
   readonly open: (cell: View['opened']) => void;
 }
 
-/** Up to four layouts side by side: at rest, and under every failure that each can have. */
+/** Compares up to four cluster layouts side by side: without failures, and under every failure that each can have. */
 export function LayoutsScreen({ request: given }: { request: LayoutsRequest | null }) {
   const page = usePage();
   const request = given ?? USUAL_REQUEST;
@@ -162,7 +162,7 @@ function Table(view: View) {
   );
 }
 
-/** A phone pages through the figures at rest and the kinds of failure, with the layouts stacked. */
+/** The comparison on a phone: one page for the metrics without failures and one for each kind of failure, with the layouts stacked. */
 function OneAtATime(view: View) {
   const { columns, request, opened } = view;
   const pages = [null, ...FAILURE_KINDS];
@@ -220,7 +220,7 @@ function cellsOfKind({ layout, known }: Column, kind: FailureKind) {
   );
 }
 
-/** The worst failure of a kind, which is not known before all are; or with `isListed` each of them. */
+/** A layout's cell for its worst failure of one kind, shown once all of that kind have run. With `isListed`, a cell for each failure. */
 function Cells({
   columns,
   index,

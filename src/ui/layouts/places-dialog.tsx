@@ -13,7 +13,7 @@ interface PlacesProps {
   readonly onClose: () => void;
 }
 
-/** Asks for the city of each zone, and for the round trips between the cities. */
+/** A dialog that asks for the city of each zone, and for the round-trip times between the cities. */
 export function PlacesDialog({ layout, onDone, onClose }: PlacesProps) {
   const [given] = useState(() => placesOf(layout));
   const [cityOf, setCityOf] = useState(given.cityOf);

@@ -8,7 +8,10 @@ import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { Sheet } from '../widgets/dialog.tsx';
 
-/** The table of docs/validation.md, which the page cannot link to: it may be a single file, or offline. */
+/**
+ * Shows the table of published and simulated results from docs/validation.md. The page cannot link there, since it may be a single file or
+ * offline.
+ */
 export function PublishedDialog({ onClose }: { onClose: () => void }) {
   return (
     <Sheet title={say.published.title} wide onClose={onClose}>

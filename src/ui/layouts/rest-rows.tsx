@@ -16,7 +16,7 @@ export function RestTitle({ row }: { row: (typeof REST_ROWS)[number] }) {
   return <h3>{row === 'read' ? rest.read(STALENESS_US / US_PER_S) : rest[row]}</h3>;
 }
 
-/** One row of a layout's figures at rest. */
+/** One row of a layout's metrics while nothing fails: write latency, read latency or cost. */
 export function AtRest({ row, column }: { row: (typeof REST_ROWS)[number]; column: Column }) {
   const words = say.layouts;
   const figures = column.problem === null ? FIGURES[row](column) : [];
@@ -32,7 +32,7 @@ export function AtRest({ row, column }: { row: (typeof REST_ROWS)[number]; colum
   );
 }
 
-/** The copies and a write's time, for a phone, where the figures at rest have a page of their own. */
+/** A layout's number of copies and its write latency. Shown on a phone, where the metrics without failures are on another page. */
 export function RestSummary({ column }: { column: Column }) {
   const [write] = FIGURES.write(column);
   return (
@@ -47,7 +47,7 @@ export function RestSummary({ column }: { column: Column }) {
 type Figure = readonly [figure: ReactNode, meaning: string];
 
 const FIGURES: Readonly<Record<(typeof REST_ROWS)[number], (column: Column) => Figure[]>> = {
-  // From the application's zone, and from the first zone of each other city.
+  // Write latency from the application's zone, and from the first zone of each other city.
   write: ({ layout, known }) => {
     const { writeMs } = atRestOf(layout, known);
     const { clientAz } = layout.cluster;

@@ -9,7 +9,7 @@ import { marked } from '../strings/marked.ts';
 import type { Column } from './columns.ts';
 import { msOf, titleOf } from './words.ts';
 
-/** From the largest failure down. */
+/** The kinds of failure, from the largest to the smallest. */
 const BY_SIZE: readonly FailureKind[] = [
   'city',
   'zone',
@@ -25,7 +25,10 @@ export function cellsOf({ layout, known }: Column): Cell[] {
   return failuresOf(layout).flatMap((failure) => cellOf(failure, known) ?? []);
 }
 
-/** Names the largest failure that some layouts get over and others do not, and what that costs at rest. It marks words as narration does. */
+/**
+ * Returns the comparison's headline: the largest failure that only some layouts survive without an operator, and what that costs in normal
+ * operation. Uses the narration's markup.
+ */
 export function sentenceOf(all: readonly Column[]): string {
   const words = say.layouts.sentence;
   const columns = all.filter(({ problem }) => problem === null);

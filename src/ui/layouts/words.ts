@@ -16,7 +16,7 @@ function figure(value: number): string {
   return String(value < 10 ? Number(value.toPrecision(2)) : Math.round(value));
 }
 
-/** `14–18 s`, or `16 s` where the seeds agree. */
+/** Formats a range over seeds as `14–18 s`, or as `16 s` if the seeds agree. */
 export function spanOf({ min, max }: Range, unit: 's' | 'ms' | ''): string {
   const ends = new Set([min, max].map((value) => figure(unit === 's' ? value / 1_000 : value)));
   return `${[...ends].join('–')}\u00a0${unit}`.trim();
@@ -26,13 +26,13 @@ export function msOf(ms: number | null): string {
   return ms === null ? say.layouts.noAnswer : spanOf({ min: ms, max: ms }, 'ms');
 }
 
-/** A city that only has the name of its first zone is called like that zone. */
+/** Returns a city's display name. If no zone names this city, `id` is that of its first zone, and the zone's name is used. */
 export function cityName({ cluster }: ScenarioDoc, id: string): string {
   if (cluster.azs.some(({ city }) => city === id)) return id.charAt(0).toUpperCase() + id.slice(1);
   return zoneNameIn(cluster, id);
 }
 
-/** `A1`, `A – B`; '' for a failure without a place. */
+/** Formats where a failure happens, such as `A1` or `A – B`; '' for a failure without a place. */
 export function placeOf(layout: ScenarioDoc, { kind, places, zones }: LayoutFailure): string {
   const cities = citiesOf(layout);
   const isOfCities =
@@ -44,7 +44,7 @@ export function placeOf(layout: ScenarioDoc, { kind, places, zones }: LayoutFail
 export interface CellWords {
   readonly tone: 'bad' | 'plain' | 'good';
   readonly head: string;
-  /** The second line, and the part of it that is a cost. */
+  /** The cell's second line is `note` followed by `cost`, which is emphasized. */
   readonly note: string;
   readonly cost: string;
 }
@@ -78,7 +78,10 @@ export function cellWords(cell: Cell): CellWords {
   };
 }
 
-/** A cut that stops only some Regions, and loses nothing, is not shown like lost data. */
+/**
+ * Describes an outage that does not end by itself. A cut link that stops only some Regions and loses nothing gets a milder tone than lost
+ * data.
+ */
 function lastingStopWords(cell: Cell): CellWords {
   const { cell: words } = say.layouts;
   const { remedy, lostWrites, stoppedRegions, regions } = cell;
@@ -88,7 +91,7 @@ function lastingStopWords(cell: Cell): CellWords {
     : { tone: 'bad', head, note: lossWords(cell), cost: '' };
 }
 
-/** How much stops: `2 of 6 Regions`; '' if nothing does. */
+/** Formats how many Regions lose service, such as `2 of 6 Regions`; '' if none does. */
 export function shareOf({ stoppedRegions: stopped, regions }: Cell): string {
   const { cell: words } = say.layouts;
   if (stopped.max === 0) return '';
@@ -104,7 +107,7 @@ function lossWords({ remedy, lostWrites, runs }: Cell): string {
   return words.lost(spanOf(lostWrites, ''), lostMs === null ? '' : spanOf(lostMs, 's'));
 }
 
-/** What happened in the first run of a cell, in a few sentences. */
+/** Explains in a few sentences what happened in the run that represents a cell. */
 export function reasonOf(layout: ScenarioDoc, { failure, runs, remedy, lostWrites }: Cell): string {
   const words = say.layouts.reason;
   const name = (zone: string) => zoneNameIn(layout.cluster, zone);

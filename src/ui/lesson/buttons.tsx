@@ -19,7 +19,7 @@ export function GoButton({ navigation: { label, go, isOver } }: { navigation: Na
   );
 }
 
-/** A disabled button would drop the focus at the first stop. */
+/** The lesson's Back button. It uses `aria-disabled`, since a disabled button would lose the focus at the first stop. */
 export function BackButton({ navigation: { back, canGoBack } }: { navigation: Navigation }) {
   return (
     <button

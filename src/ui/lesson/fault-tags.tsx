@@ -2,7 +2,7 @@ import type { Frame } from '../../model/frame.ts';
 import { faultTagsOf } from '../causes/notes.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 
-/** Names the active faults while the cluster, on which they are drawn, is hidden. */
+/** Lists the active faults as tags. Used while the cluster's picture, which normally shows the faults, is hidden. */
 export function FaultTags({ frame }: { frame: Frame | null }) {
   const withIds = useRealIds();
   return (

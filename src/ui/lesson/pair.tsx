@@ -6,7 +6,7 @@ import { useBoth, useReady } from '../breaking/use-both.ts';
 import { ruleById } from '../state/rules.ts';
 import { say } from '../strings/index.ts';
 
-/** A step's story with a rule and without it, at rest at the harm. */
+/** Shows a lesson's story side by side with and without a rule, both stopped at the moment of the violation. */
 export function Pair({ rule, story, isShown }: { rule: string; story: string; isShown: boolean }) {
   const broken = useMemo(() => {
     const known = must(ruleById(rule), 'the rule of a lesson’s pair');

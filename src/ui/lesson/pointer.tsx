@@ -5,11 +5,14 @@ import { drawnRefs } from '../base/refs.ts';
 import { place } from '../stage/spot.tsx';
 import { useUi } from '../state/context.ts';
 
-/** Between an object and its ring. */
+/** The gap in pixels between a highlighted element and the ring around it. */
 const GAP_PX = 2;
-/** The ring's width, as in `lesson.css`. */
+/** The line width of the highlight ring in pixels. Must match `lesson.css`. */
 const RING_PX = 5;
-/** The style sheet highlights these without a ring: a curve along its shape, and a name because the next one is so close. */
+/**
+ * Elements that the style sheet highlights without a ring: a curve along its shape, and a zone's or server's name because its neighbour is
+ * too close.
+ */
 const HIGHLIGHTED = 'path, .stage-zone, .stage-store, .stage-capture';
 
 /** Draws a ring around whatever a reference names: an entity by its `data-ref`, or a part of a picture by one of its `data-parts`. */
@@ -26,7 +29,7 @@ export function Pointer({ at }: { at: string | undefined }) {
       for (const each of pointed) each.removeAttribute('data-pointed');
       for (const each of all) each.setAttribute('data-pointed', '');
       pointed = all;
-      // Only a change of the layout scrolls again, so that the reader can scroll away.
+      // Scroll the element into view only when the layout has changed, so that the reader can scroll away.
       const before = layout;
       layout = all[0] === undefined ? [] : layoutAround(all[0]);
       if (all[0] !== undefined && !samePlain(layout, before)) reveal(all[0]);
@@ -41,7 +44,7 @@ export function Pointer({ at }: { at: string | undefined }) {
       setRings((last) => (samePlain(last, next) ? last : next));
     };
     update();
-    // Pictures are fetched, measured and moved into place after the sentence is there.
+    // Update the rings on DOM changes, since pictures are loaded, measured and positioned after the sentence appears.
     const changes = new MutationObserver(update);
     changes.observe(screen, {
       subtree: true,
@@ -66,7 +69,7 @@ export function Pointer({ at }: { at: string | undefined }) {
   );
 }
 
-/** Of two runs side by side, the sentence means the broken one. */
+/** Returns the visible elements that `ref` names. If two runs are side by side, it searches only the run with the broken rule. */
 function named(screen: Element, ref: string): Element[] {
   const picture = screen.querySelector('[data-side=broken]') ?? screen;
   return [...picture.querySelectorAll('[data-ref], [data-parts]')].filter(
@@ -77,7 +80,7 @@ function named(screen: Element, ref: string): Element[] {
   );
 }
 
-/** The ancestors that scroll, innermost first. In a short window, the picture is one. */
+/** Returns an element's ancestors that scroll vertically, innermost first. In a short window, the lesson's picture is among them. */
 function scrollersOf(element: Element | undefined): Element[] {
   const parent = element?.parentElement;
   if (!parent) return [];
@@ -85,7 +88,7 @@ function scrollersOf(element: Element | undefined): Element[] {
   return scrolls ? [parent, ...scrollersOf(parent)] : scrollersOf(parent);
 }
 
-/** What scrolling does not change: an element's place in its scrollers, and their heights. */
+/** Returns the measurements that scrolling does not change: the element's offset within its scrolling ancestors, and their heights. */
 function layoutAround(element: Element): number[] {
   const scrollers = scrollersOf(element);
   const y = scrollers.reduce((sum, { scrollTop }) => sum + scrollTop, boxOf(element).y);
@@ -95,7 +98,10 @@ function layoutAround(element: Element): number[] {
   ];
 }
 
-/** `scrollIntoView` would also scroll the sentence away, and the page around an embed. */
+/**
+ * Scrolls an element into view within the lesson. `scrollIntoView` would also scroll the sentence away, and scroll the host page of an
+ * embed.
+ */
 function reveal(element: Element): void {
   for (const scroller of scrollersOf(element).filter((each) => each.matches('main *'))) {
     const { y, h } = grown(boxOf(element), RING_PX);
@@ -104,7 +110,10 @@ function reveal(element: Element): void {
   }
 }
 
-/** A ring around what has scrolled away would lie on the buttons or the sentence. */
+/**
+ * Returns an element's box, clipped to its scrolling ancestors. Otherwise a ring around a hidden element would cover the buttons or the
+ * sentence.
+ */
 function visibleBoxOf(element: Element): Rect {
   const box = boxOf(element);
   const limits = [box, ...scrollersOf(element).map(boxOf)];
@@ -117,7 +126,7 @@ function boxOf(element: Element): Rect {
   return grown(rect(x, y, width, height), GAP_PX);
 }
 
-/** Rings that would touch become one. */
+/** Adds a box to the highlight rings, merging rings that would touch into one. */
 function merged(rings: readonly Rect[], box: Rect): Rect[] {
   const near = rings.find((ring) => overlaps(grown(ring, 2 * RING_PX), box));
   if (near === undefined) return [...rings, box];

@@ -9,11 +9,11 @@ interface Props {
   readonly question: Question;
 }
 
-/** A question's options, in the slider's place. A guess plays on to the stop that reveals the answer. */
+/** The answer buttons of a lesson's question, shown instead of the slider. A guess plays on to the stop that reveals the answer. */
 export function Options({ lesson: { run, index, move, guess }, question }: Props) {
   const { controller, store } = usePage();
   const pick = (id: string) => {
-    // The options are about to be disabled, which would drop the focus.
+    // Move the focus to the Continue button first: the answer buttons are about to be disabled, and would lose it.
     document.querySelector<HTMLElement>('[data-lesson-go]')?.focus({ preventScroll: true });
     changeLesson(store, { guess: id });
     void goToStop(controller, index + 1, 'play');
@@ -29,7 +29,7 @@ export function Options({ lesson: { run, index, move, guess }, question }: Props
   );
 }
 
-/** The reply to the guess stands where the options stood, so that the stop keeps its own sentence. */
+/** Says whether the reader's guess was right. It replaces the answer buttons, so that the stop keeps its own sentence. */
 export function Verdict({ lesson: { run, guess }, question: { options, right } }: Props) {
   const answer = tellStory(run.id, options[right]?.[0] ?? '');
   const [chosen = '', reply] = options[guess ?? '']?.map((words) => tellStory(run.id, words)) ?? [];

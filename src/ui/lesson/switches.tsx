@@ -9,7 +9,7 @@ import { canAct, pressSwitch } from '../state/your-turn.ts';
 import { say, tellStory } from '../strings/index.ts';
 import './switches.css';
 
-/** The switches of a Your turn stop, in the slider's place. They use `aria-disabled`, since a disabled button drops the focus. */
+/** The switches of a Your turn stop, shown instead of the slider. They use `aria-disabled`, since a disabled button loses the focus. */
 export function Switches({ switches, story }: { switches: readonly Switch[]; story: string }) {
   const page = usePage();
   const pressed = useUi(({ commands, shownAt }) =>
@@ -18,7 +18,7 @@ export function Switches({ switches, story }: { switches: readonly Switch[]; sto
   const { able, isBusy } = useAble(switches);
   const hasBegun = useUi(isReadersTurn);
   const stop = useUi(({ lesson }) => lesson?.index ?? 0);
-  // What a press does depends on the one before it.
+  // Presses are queued, since the effect of a press depends on the previous press.
   const pressing = useRef(Promise.resolve());
   const press = (each: Switch) => {
     pressing.current = pressing.current.then(async () =>
@@ -59,7 +59,10 @@ export function Switches({ switches, story }: { switches: readonly Switch[]; sto
   );
 }
 
-/** Which switches can act. The engine is asked again for each frame shown, and answers in order. A script waits while a paused run `isBusy`. */
+/**
+ * Returns which switches can act now. The engine is asked again for each shown frame, and answers in order. `isBusy` lets a script wait for
+ * the answers while the run is paused.
+ */
 function useAble(switches: readonly Switch[]) {
   const page = usePage();
   const [able, setAble] = useState<readonly boolean[]>([]);

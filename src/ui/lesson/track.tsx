@@ -5,14 +5,14 @@ import { stopsOf, type Lesson } from '../state/lesson.ts';
 import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 
-/** The lesson's slider. Its stops are evenly spaced, and it settles on the nearest. */
+/** The lesson's slider. Its stops are evenly spaced, and a released drag snaps to the nearest stop. */
 export function Track({ lesson }: { lesson: Lesson }) {
   const { controller, store } = usePage();
   const input = useRef<HTMLInputElement>(null);
   const isDragged = useRef(false);
   const stops = stopsOf(lesson);
   const last = stops.length - 1;
-  // The thumb moves on every frame, so React is left out of it.
+  // The slider's thumb moves on every frame, so it is updated directly, without a React render.
   useEffect(() => {
     const follow = (state: UiState) => {
       const slider = input.current;
@@ -48,7 +48,7 @@ export function Track({ lesson }: { lesson: Lesson }) {
         onPointerUp={settle}
         onPointerCancel={settle}
         onInput={({ currentTarget: { valueAsNumber: place } }) => {
-          // A key or a screen reader moves the thumb only a little, and means the next stop.
+          // A key or a screen reader moves the thumb only a little, so round to the next stop in that direction.
           const next = place > lesson.index ? Math.ceil(place) : Math.floor(place);
           void (isDragged.current ? scrubTo(controller, place) : goToStop(controller, next));
         }}

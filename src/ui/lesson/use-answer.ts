@@ -10,19 +10,25 @@ import { paceOf } from '../state/story-pace.ts';
 import { answerIn } from '../state/your-turn.ts';
 import { tellStory } from '../strings/index.ts';
 
-/** A state is told once it has lasted this much of the viewer's time. The question waits longer, since it mostly lies between two answers. */
+/**
+ * How long, in real time, a new state of a Your turn stop must last before its sentence is shown. The question waits longer, since it
+ * mostly occurs briefly between two answers.
+ */
 const SETTLES_US = { answer: 300 * US_PER_MS, question: 1_000 * US_PER_MS };
 
 type Told = ReturnType<typeof useTrueAnswer>;
 
-/** What replaces the question of a Your turn; null while the question stands. An answer that has `passed` fades, and keeps its room. */
+/**
+ * Returns the sentence that replaces the question of a Your turn stop; null while the question is shown. An outdated answer gets the kind
+ * `passed`: it fades, but keeps its space.
+ */
 export function useAnswer(lesson: Lesson): Told {
   const answer = useTrueAnswer(lesson);
   const { store } = usePage();
   const [told, setTold] = useState(answer);
   const [state, setState] = useState({ kind: answer?.kind, since: 0 });
   const settlesUs = answer === null ? SETTLES_US.question : SETTLES_US.answer;
-  // A replay goes back in time.
+  // Use the absolute difference, since a replay moves the playhead back in time.
   const hasLasted = useUi(
     (ui) =>
       !ui.playing || Math.abs(ui.shownAt - state.since) >= settlesUs * rateAt(paceOf(ui, []), ui.shownAt, 1),

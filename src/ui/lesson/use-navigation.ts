@@ -8,7 +8,7 @@ import { say, tellStory } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { isFullScreen } from '../base/full-screen.ts';
 
-/** What lies beyond a lesson's ends. Without `onward`, its last button starts it again. */
+/** Where a lesson's buttons lead after its last stop and before its first. Without `onward`, the last button restarts the lesson. */
 export interface Neighbours {
   readonly onward?: { readonly label: string; readonly open: () => void };
   readonly openPrevious?: (() => void) | undefined;
@@ -16,7 +16,10 @@ export interface Neighbours {
 
 export type Navigation = ReturnType<typeof useNavigation>;
 
-/** What a lesson's two buttons do. The arrow keys and a presenter's remote do the same. */
+/**
+ * Returns the actions and the label of a lesson's Continue and Back buttons, and binds the arrow keys and a presenter's remote to the same
+ * actions.
+ */
 export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbours) {
   const { controller, store } = usePage();
   const withIds = useRealIds();
@@ -29,7 +32,7 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbour
     const { index, move, isOpen, endsPath = false } = lesson;
     if (isOpen && isChanging(lesson, store.getState().opening !== null)) return;
     if (!isOpen) onward?.open();
-    // A second press skips the animation.
+    // A second press of Continue, while the run still plays to a stop, jumps to that stop.
     else if (move !== null) void goToStop(controller, move.to);
     else if (index === askingStop(lesson) && !lesson.isAsking) changeLesson(store, { isAsking: true });
     else if (index + 1 < stopsOf(lesson).length) void goToStop(controller, index + 1, 'play');
@@ -60,14 +63,14 @@ export function useNavigation(shown: Lesson, { onward, openPrevious }: Neighbour
   };
 }
 
-/** Another lesson or its run is being opened. */
+/** True while another lesson, or a lesson's run, is being opened. */
 function isChanging({ move }: Lesson, isOpening: boolean): boolean {
   return isOpening || !Number.isFinite(move?.to ?? 0);
 }
 
 function labelOf(lesson: Lesson, last: string, withIds: (words: string) => string): string {
   if (!lesson.isOpen) return last;
-  // The stop's own button names an act that comes only after the question.
+  // Before a stop's question, use the generic label: the stop's own label names an action that comes only after the question.
   if (lesson.index === askingStop(lesson) && !lesson.isAsking) return say.lesson.go;
   const [stop, next] = stopsOf(lesson).slice(lesson.index);
   const button = stop?.button?.trim() ?? '';
@@ -94,7 +97,8 @@ function useKeys({ isOpen }: Lesson, go: () => void, back: () => void): void {
     const by = KEYS[key];
     const taken = key === ' ' ? `${HAS_OWN_KEYS}, button` : HAS_OWN_KEYS;
     if (by === undefined || event.defaultPrevented || altKey || ctrlKey || metaKey) return;
-    // A speaker cannot move the focus, and needs the remote after a path's last stop too.
+    // In full screen, a presenter's remote (Page Up and Down) always works: a speaker cannot move the focus, and needs the remote after a
+    // path's last stop too.
     const isRemote = key.startsWith('Page') && isFullScreen();
     if (!isRemote && (!isOpen || (target instanceof Element && target.closest(taken) !== null))) return;
     event.preventDefault();

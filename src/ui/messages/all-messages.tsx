@@ -53,7 +53,10 @@ function layoutOf(state: Drawn, { w, h }: Size): SpaceTimeLayout | null {
   });
 }
 
-/** A playhead that has run past the piece changes nothing in the diagram, so the moment is kept until the next piece comes. */
+/**
+ * Returns a selector for the shown frame and time. Its result stays the same while playback is past the diagram's loaded time range, where
+ * the playhead changes nothing.
+ */
 function momentKeeper() {
   let kept: UiState | null = null;
   return (state: UiState) => {
@@ -63,7 +66,7 @@ function momentKeeper() {
   };
 }
 
-/** Each piece takes a replay, so the engine is asked only while the diagram is shown. */
+/** Makes the controller fetch diagram data only while the component is mounted, since each time range costs a replay. */
 function useDiagramQueries(): void {
   const { store, controller } = usePage();
   useEffect(() => {
@@ -75,12 +78,12 @@ function useDiagramQueries(): void {
 
 interface Props {
   readonly note: string | null;
-  /** A flow may yet take its place. */
+  /** True while the last action's flow is still being computed, and may yet replace this diagram. */
   readonly isBehind: boolean;
   readonly children?: ReactNode;
 }
 
-/** Processes as lines, messages between them, and for a chosen message what caused it and what it caused. */
+/** A space-time diagram of all messages, with a line for each process. For a selected message it shows the causes and the effects. */
 export function AllMessages({ note, isBehind, children }: Props) {
   const pane = useRef<HTMLDivElement>(null);
   const size = useSize(pane);
@@ -116,7 +119,7 @@ export function AllMessages({ note, isBehind, children }: Props) {
         ctx,
         layout,
         {
-          // While the run plays, the playhead is often past the newest piece.
+          // While the run plays, the playhead is often past the loaded time range, so it is drawn at the range's end.
           cursor: all.playing ? Math.min(all.shownAt, layout.to) : all.shownAt,
           selection: all.isFocused ? null : all.selection,
           selectedProcess,

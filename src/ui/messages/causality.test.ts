@@ -43,7 +43,10 @@ const diagram = (items: readonly SpaceTimeItem[], pending: readonly SpaceTimeMes
   cut: false,
 });
 
-/** a: timer 1 → sends 2 to b → b sends 4 to c; meanwhile c has a timer 3 of its own, and a one more, 5, at the end. */
+/**
+ * A small diagram: timer 1 on process a sends message 2 to b, which sends 4 to c. Timer 3 on c, and timer 5 on a at the end, are
+ * independent.
+ */
 const STORY = diagram([
   timer(1, 'a', 0),
   sent(2, 1, 'a', 'b', 10),

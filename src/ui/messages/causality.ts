@@ -9,14 +9,17 @@ import type { SpaceTime, SpaceTimeItem } from '../../model/spacetime.ts';
  * Everything else is concurrent with the chosen item.
  */
 export interface Causality {
-  /** Root first, the chosen one last; only what the diagram holds. */
+  /** The chain of causes, from its root to the chosen item. It includes only items that are in the diagram. */
   readonly causes: readonly number[];
   readonly effects: ReadonlySet<number>;
   readonly past: ReadonlySet<number>;
   readonly future: ReadonlySet<number>;
 }
 
-/** Sequence numbers of items (a message's is that of its delivery). Null when the diagram does not hold `chosen`. */
+/**
+ * Returns the causal relations of item `chosen`, or null if it is not in the diagram. Items are named by sequence number; a message has
+ * that of its delivery.
+ */
 export function causalityOf(diagram: SpaceTime, chosen: number): Causality | null {
   const { items } = diagram;
   const place = new Map<number, number>();
@@ -62,7 +65,10 @@ function effectsOf(items: readonly SpaceTimeItem[], chosen: number, at: number):
   return made;
 }
 
-/** Backwards: what a process did before a point in the past is past, and so is what its messages' senders did. */
+/**
+ * Returns the items that happened before item `at`. Walking backwards, it adds each process's earlier items, and follows each delivered
+ * message to its sender.
+ */
 function pastOf(
   items: readonly SpaceTimeItem[],
   place: ReadonlyMap<number, number>,

@@ -7,7 +7,7 @@ import type { CardPlace } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 import { coloursFor } from '../widgets/layer.tsx';
 
-/** In the order in which they are named everywhere. */
+/** The families of messages, in the order in which the page always lists them. */
 const FAMILIES: readonly FlightFamily[] = [
   'client',
   'raft',
@@ -34,7 +34,7 @@ export function familyColour(family: FlightFamily, colours: Palette): string {
   return colours[COLOURS[family]];
 }
 
-/** The colour of a family of messages; hollow where the family is hidden. */
+/** A dot in the colour of a family of messages; hollow if the family is hidden. */
 const FamilyDot = memo(function FamilyDot({ family, on }: { family: FlightFamily; on: boolean }) {
   const colour = familyColour(family, coloursFor(useUi((state) => state.theme)));
   return (
@@ -46,7 +46,7 @@ const FamilyDot = memo(function FamilyDot({ family, on }: { family: FlightFamily
   );
 });
 
-/** The families with their colours and how many messages of each are in flight. A click hides or shows one. */
+/** A card that lists the families of messages, with their colours and counts in flight. A click hides or shows a family. */
 export function FamiliesCard(place: CardPlace) {
   const { store, controller } = usePage();
   const showsPd = useUi((state) => state.diagram.showsPd);

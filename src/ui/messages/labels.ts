@@ -8,7 +8,7 @@ import { lateWords, say } from '../strings/index.ts';
 
 export const words = () => lateWords('messages', messagesEn);
 
-/** `etcd.keep-alive-response` as "keep alive reply". */
+/** Turns a message or timer kind into a plain label: `etcd.keep-alive-response` becomes "keep alive reply". */
 function plain(kind: string): string {
   return kind
     .replace(/^[a-z\d]+\./, '')
@@ -16,7 +16,7 @@ function plain(kind: string): string {
     .replaceAll('-', ' ');
 }
 
-/** What a message carries, in plain words. The flow and the diagram of all messages share them. */
+/** Returns a plain-language label for a message's content. The flow and the diagram of all messages use the same labels. */
 export function labelOf({ what, of }: Pick<MessageContent, 'what' | 'of'>): string {
   const { labels, subjects, comma } = words();
   const about = of.map((each) => subjects[each] ?? plain(withStageNames(each))).join(comma);
@@ -37,10 +37,10 @@ interface Sent {
   readonly fate: 'arrives' | 'lost' | 'waits';
 }
 
-/** The lines of a message's card: its real name with its fields, its way, and its time. */
+/** Returns the lines of a message's hover card: its real name and fields, its sender and receiver, and its timing. */
 export function cardLines({ content, from, to, at, dueAt, fate }: Sent): string[] {
   const { dropped, waits, took } = say.spacetime;
-  // A timestamp has spaces and a dot of its own, so it takes a line.
+  // A formatted timestamp contains spaces and a dot, like the separator of fields, so it gets its own line.
   const facts = (isTs: boolean) =>
     content.facts.flatMap(([name, value]) =>
       (name === 'ts') === isTs ? `${words().facts[name]} ${value}` : [],

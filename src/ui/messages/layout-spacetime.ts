@@ -11,7 +11,7 @@ import { isOfPd, messagesIn } from './shown.ts';
 
 export interface Lane {
   readonly row: ProcessRow;
-  /** The processes on it: all of PD's members, unless their own messages are shown. */
+  /** The processes that share this lane: all of PD's members unless the messages between them are shown, and otherwise a single process. */
   readonly members: readonly ProcessId[];
   readonly y: number;
 }
@@ -20,7 +20,7 @@ export interface Arrow {
   readonly message: SpaceTimeMessage;
   readonly from: Point;
   readonly to: Point;
-  /** It left before the diagram begins. */
+  /** True if the message was sent before the diagram's time range begins. */
   readonly cutLeft: boolean;
 }
 
@@ -30,7 +30,7 @@ export interface NoteMark {
   readonly major: boolean;
 }
 
-/** A stretch of a process's line: a role other than follower, or without one a write to the disk that a message waited for. */
+/** A bar on a process's lane: a period in a Raft role other than follower or, if `role` is null, a disk write that a message waited for. */
 export interface Bar {
   readonly role: { readonly name: RaftRole; readonly term: number } | null;
   readonly left: number;
@@ -42,9 +42,9 @@ export interface SpaceTimeLayout {
   readonly lanes: readonly Lane[];
   readonly arrows: readonly Arrow[];
   readonly notes: readonly NoteMark[];
-  /** Of one Region: what its replicas are, and when they wait for their disks. */
+  /** The roles and disk waits of one Region's replicas. Empty unless the diagram is filtered to a Region. */
   readonly bars: readonly Bar[];
-  /** Moments with their places, ascending: what the axis writes. */
+  /** The ticks of the time axis with their x coordinates, in ascending order. */
   readonly ticks: readonly { readonly at: SimTime; readonly x: number }[];
   readonly left: number;
   readonly right: number;
@@ -61,7 +61,7 @@ const LANE_MIN = 24;
 const LANE_MAX = 64;
 const RIGHT = 16;
 
-/** Turns of the story: drawn larger, and named where there is room. */
+/** True for the kinds of event that are turning points of a run. The diagram draws them larger, and labels them if there is room. */
 export function isMajor(kind: string): boolean {
   return (
     kind === 'raft.role-changed' ||
@@ -87,7 +87,10 @@ export interface SpaceTimeInput {
   readonly height: number;
 }
 
-/** Upstream first (clients, PD, stores, etcd, captures), then the second cluster; as given within a kind. */
+/**
+ * Sorts processes into lanes: the upstream cluster first (clients, PD, stores, etcd, captures), then the downstream cluster. The order
+ * within a kind is kept.
+ */
 export function laneOrder(processes: readonly ProcessRow[]): ProcessRow[] {
   const key = (row: ProcessRow) => (row.cluster === 'recovery' ? 10 : 0) + serverKind(row.kind).rank;
   return [...processes].sort((a, b) => key(a) - key(b));
@@ -111,7 +114,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
   const rows = ordered.filter(
     (row) => membersOf(row)[0] === row.id && (!isNarrowed || membersOf(row).some((id) => involved.has(id))),
   );
-  // Where the lanes must be scrolled, the stores come first.
+  // If the stores' lanes would not all be visible without scrolling, move them to the top.
   const isStore = ({ kind, cluster }: ProcessRow) => Number(kind === 'store' && cluster === 'upstream');
   if (TOP + LANE_MIN * (rows.findLastIndex(isStore) + 1) > input.height)
     rows.sort((a, b) => isStore(b) - isStore(a));
@@ -132,7 +135,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
       ? []
       : [{ role, y, left: Math.max(LABEL_W, scale.x(from)), right: scale.x(to) }];
   });
-  // An arrow ends at the edge of a role's bar, clear of its words.
+  // An arrow ends at the edge of a role's bar, so that it does not cross the bar's label.
   const endOf = (process: ProcessId, at: SimTime, other: ProcessId): Point => {
     const [x, y] = [scale.x(at), yOf.get(process) ?? 0];
     const isOnBar = bars.some(
@@ -149,7 +152,7 @@ export function layoutSpaceTime(input: SpaceTimeInput): SpaceTimeLayout {
       to: endOf(message.to, message.dueAt, message.from),
       cutLeft: message.sentAt < diagram.from,
     })),
-    // A bar tells a change of role.
+    // With a Region selected, bars already show changes of role, so those events get no mark.
     notes: notes
       .filter(({ event }) => filter.region === null || event.kind !== 'raft.role-changed')
       .map((note) => ({
@@ -179,7 +182,7 @@ function stretchesOf(
         ? [{ at, role: event.role, term: event.term }]
         : [],
     );
-    // What a replica was before its first change in the window is not known.
+    // A replica's role before its first change in the time range is unknown, so no bar is drawn for that period.
     const known = changes.length === 0 ? [{ at: diagram.from, ...present }] : changes;
     return known.flatMap(({ at, role, term }, i) =>
       role === 'follower'
@@ -209,7 +212,7 @@ function scaleOf({ from, to }: SpaceTime, left: number, right: number): Scale {
   return { x, ticks: roundMoments(from, to, (right - left) / 90).map((at) => ({ at, x: x(at) })) };
 }
 
-/** Round moments inside the window, about `count` of them. */
+/** Returns about `count` round times between `from` and `to`, for the ticks of an axis. */
 export function roundMoments(from: SimTime, to: SimTime, count: number): SimTime[] {
   const rough = (to - from) / Math.max(1, count);
   const decade = STEPS.find((step) => step >= rough) ?? 60_000_000;
@@ -224,7 +227,7 @@ const STEPS: readonly number[] = [
   1_000_000, 2_000_000, 5_000_000, 10_000_000, 30_000_000,
 ];
 
-/** The message whose line passes closest to `point`, within a few pixels. */
+/** Returns the arrow that passes closest to `point`, or null if none is within a few pixels. */
 export function arrowAt(layout: SpaceTimeLayout, point: Point): Arrow | null {
   let best: Arrow | null = null;
   let least = 6;

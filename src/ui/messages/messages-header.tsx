@@ -12,7 +12,7 @@ import { RangeChip } from '../widgets/range-chip.tsx';
 import { FamiliesCard } from './families.tsx';
 import { stepMessage } from './shown.ts';
 
-/** Which messages are shown, the way from one to the next, and how much time. A `note` takes the place of the hint. */
+/** The toolbar of the message diagram: filters, buttons that step between messages, and the time span. A `note` replaces the default hint. */
 export function MessagesHeader({ note, children }: { note: string | null; children?: ReactNode }) {
   const { controller } = usePage();
   const range = useUi((state) => state.range);

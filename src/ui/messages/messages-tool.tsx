@@ -7,11 +7,11 @@ import { FlowView } from './flow/flow-view.tsx';
 import { useFlow } from './flow/use-flow.ts';
 import { words } from './labels.ts';
 
-/** The flow of the last action, or all messages around the playhead. */
+/** The dock's Messages tool: a sequence diagram of the last action's messages, or a diagram of all messages around the playhead. */
 export function MessagesTool() {
   const { store, controller } = usePage();
   const state = useFlow();
-  // A selected message is one of all, and `spacetime` is the published name of their diagram.
+  // A selected message appears only in the diagram of all messages. `spacetime` is that diagram's published name for embeds.
   const showsAll = useUi(
     ({ showsAllMessages, selection, embed }) =>
       showsAllMessages || messageOf(selection) !== null || embed === 'spacetime',

@@ -34,9 +34,9 @@ export interface SpaceTimeOptions {
   readonly hovered: number | null;
 }
 
-/** More lines than this are drawn fainter, so that the picture stays a picture. */
+/** With more arrows than this, the arrows are drawn fainter so that the diagram stays readable, and only highlighted arrows get labels. */
 const CROWD = 160;
-/** With more arrows than this, labels keep clear of all arrows. In a crowd, only the chosen ones are named. */
+/** With more arrows than this, a label is placed only where it crosses no arrow. */
 const SPARSE_MAX = 12;
 
 export function paintSpaceTime(
@@ -53,14 +53,14 @@ export function paintSpaceTime(
   ctx.rect(layout.left - 10, 0, layout.right - layout.left + 24, layout.height);
   ctx.clip();
   const crowd = layout.arrows.length > CROWD ? Math.max(0.28, CROWD / layout.arrows.length) : 1;
-  // No label may lie under a bar or a mark.
+  // The areas that labels must avoid: the bars, and the marks of major events.
   const taken = [
     ...layout.bars.map(boxOf),
     ...layout.notes.filter(({ major }) => major).map(({ at }) => rect(at.x - 3, at.y - 3, 6, 6)),
   ];
   for (const bar of layout.bars.toSorted((a, b) => Number(a.role !== null) - Number(b.role !== null)))
     paintBar(ctx, bar, colours, taken);
-  // The chosen ones last, so that nothing covers them.
+  // Draw the highlighted arrows last, so that nothing covers them.
   const weights = layout.arrows.map((arrow) => weightOf(arrow, options, crowd));
   for (const strong of [false, true])
     layout.arrows.forEach((arrow, index) => {
@@ -87,13 +87,13 @@ export function paintSpaceTime(
   ctx.restore();
 }
 
-/** As on the stage: votes are magenta, appends blue, and heartbeats grey. */
+/** Returns a message's colour by its family. Raft messages are coloured as on the stage: votes magenta, appends blue, and heartbeats grey. */
 function colourOf({ family, label }: SpaceTimeMessage, colours: Palette): string {
   if (family !== 'raft') return familyColour(family, colours);
   return { vote: colours.accent, append: colours.water, heartbeat: colours.ink3 }[kindOf(label)];
 }
 
-/** Writes words into the first of `places` that is free, and nowhere if none is. */
+/** Draws text at the first of `places` that overlaps nothing in `taken`. Draws nothing if no place is free. */
 function writeWhereFree(
   ctx: Brush,
   words: string,
@@ -110,7 +110,7 @@ function writeWhereFree(
   taken.push(box);
   ctx.textAlign = 'left';
   ctx.textBaseline = 'middle';
-  // Lines pass behind the words.
+  // Outline the text in the background colour, so that lines seem to pass behind it.
   if (ground !== null) {
     ctx.strokeStyle = ground;
     ctx.lineWidth = 3;
@@ -119,7 +119,7 @@ function writeWhereFree(
   ctx.fillText(words, box.x, box.y + 7.5);
 }
 
-/** Small boxes along an arrow. */
+/** Returns small boxes along an arrow, which keep labels from overlapping it. */
 function tracksOf({ from, to }: Arrow): Rect[] {
   const count = Math.ceil(Math.abs(to.y - from.y) / 10);
   return Array.from({ length: count }, (_, i) => (i + 0.5) / count).map((share) =>
@@ -210,7 +210,7 @@ function weightOf({ message }: Arrow, options: SpaceTimeOptions, crowd: number):
     const own = message.from === selectedProcess || message.to === selectedProcess;
     return { alpha: own ? 0.95 : 0.18, width: own ? 1.4 : 1, accent: false, strong: own };
   }
-  // What is sent after the playhead is known, but has not happened yet.
+  // A message sent after the playhead is already computed but has not happened yet, so it is drawn faint.
   if (message.sentAt > options.cursor) return { alpha: 0.2, width: 1, accent: false, strong: false };
   return {
     alpha: crowd * (message.dropped ? 0.55 : 1),
@@ -240,7 +240,7 @@ function paintArrow(ctx: Brush, arrow: Arrow, weight: Weight, colours: Palette):
   ctx.globalAlpha = 1;
 }
 
-/** Requests arrive with a filled head, replies with an open one. */
+/** Draws an arrowhead: filled for a request, open for a reply. */
 function paintHead(ctx: Brush, { from, to }: Arrow, width: number, filled: boolean): void {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   if (length < 7) return;
@@ -287,7 +287,7 @@ function paintAxis(ctx: Brush, layout: SpaceTimeLayout, colours: Palette): void 
   }
 }
 
-/** As many digits as tell neighbouring ticks apart. */
+/** Returns how many decimals the time axis's labels need to distinguish neighbouring ticks. */
 function digitsOf({ ticks }: SpaceTimeLayout): number {
   const [first, second] = ticks;
   const step = first === undefined || second === undefined ? 1_000 : second.at - first.at;

@@ -8,17 +8,17 @@ import { narrowedTo } from '../state/tools.ts';
 import { say } from '../strings/index.ts';
 import { labelOf } from './labels.ts';
 
-/** Which messages the diagram has. */
+/** The filter that decides which messages the space-time diagram shows. */
 export interface MessageFilter {
   readonly region: RegionId | null;
   readonly process: ProcessId | null;
   readonly hidden: readonly ProcessId[];
   readonly familiesOff: readonly FlightFamily[];
-  /** Also those between PD's members, which are mostly their own Raft. */
+  /** True to include the messages between PD's members, which are mostly PD's own Raft traffic. */
   readonly showsPd: boolean;
 }
 
-/** A member of PD, or of an etcd that runs apart from it. */
+/** True if the process is a member of PD, or of a separate etcd cluster. */
 export function isOfPd(process: ProcessId): boolean {
   return /^(r-)?(pd|etcd)-/.test(process);
 }
@@ -33,7 +33,7 @@ export function filterOf(
     process,
     hidden: state.diagram.hidden,
     familiesOff: state.familiesOff,
-    // Whoever selects one of PD's members asks for its messages.
+    // Selecting a member of PD also shows the messages between PD's members.
     showsPd: state.diagram.showsPd || isOfPd(process ?? ''),
   };
 }
@@ -53,11 +53,14 @@ export function messagesIn(
   );
 }
 
-/** Most steps are short, so the search begins near the playhead. It gives up after a production election timeout. */
+/**
+ * The growing time ranges in which to look for the next message. It is usually near the playhead, and the search gives up after a
+ * production election timeout.
+ */
 const REACHES_US = [10_000, 100_000, 1_000_000, 5_000_000, 20_000_000];
 const SEARCH_MS = 2_000;
 
-/** Goes to the moment at which the next message of the diagram arrives, or the one before. */
+/** Seeks to the arrival of the next (`by` 1) or previous (`by` -1) message that passes the diagram's filter. */
 export async function stepMessage(controller: Controller, by: 1 | -1): Promise<void> {
   const isFound = await controller.seekFound(async (engine) => {
     const state = controller.store.getState();

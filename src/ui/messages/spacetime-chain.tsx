@@ -4,7 +4,7 @@ import { say } from '../strings/index.ts';
 import type { Causality } from './causality.ts';
 import { messageName } from './shown.ts';
 
-/** From the root to the chosen message, each a step to go to. */
+/** The chain of causes from the root to the selected message. Each message in the chain is a button that goes to that message. */
 export function ChainRow({
   piece,
   causality,

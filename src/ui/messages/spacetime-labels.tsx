@@ -7,7 +7,7 @@ import { say } from '../strings/index.ts';
 import { useRealIds } from '../widgets/use-ids.ts';
 import { usePage } from '../state/context.ts';
 
-/** The message or event under the pointer. */
+/** The tooltip for the message or event under the pointer. */
 export interface Hover {
   readonly point: Point;
   readonly title: string;
@@ -38,7 +38,7 @@ export function HoverCard({ hover, canvas }: { hover: Hover; canvas: { w: number
   );
 }
 
-/** A process's name at the start of its line: it selects the process, and can hide it. */
+/** A process's name at the start of its lane. A click selects the process, and a second button hides the lane. */
 export const LaneName = memo(function LaneName({
   id,
   members,

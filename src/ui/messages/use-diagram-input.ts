@@ -21,12 +21,12 @@ import type { Hover } from './spacetime-labels.tsx';
 interface Shown {
   readonly layout: SpaceTimeLayout | null;
   readonly piece: SpaceTime | null;
-  /** The selected message. */
+  /** The sequence number of the selected message; null if none is selected. */
   readonly chosen: number | null;
   readonly causality: Causality | null;
 }
 
-/** Pointer and keys on the diagram. `visit` selects a message and seeks to it. */
+/** Handles pointer and keyboard input on the message diagram. The returned `visit` selects a message and seeks to it. */
 export function useDiagramInput(
   pane: RefObject<HTMLElement | null>,
   { layout, piece, chosen, causality }: Shown,
@@ -80,7 +80,7 @@ export function useDiagramInput(
   return { visit, messageAt };
 }
 
-/** The diagram itself, not a name or a button over it. */
+/** True if the event's target is the diagram itself, not a lane's name or a button on top of it. */
 function isDiagram(target: EventTarget | null): boolean {
   return target instanceof HTMLElement && target.dataset['diagram'] !== undefined;
 }
@@ -103,14 +103,14 @@ function under(layout: SpaceTimeLayout, point: Point): Hover | null {
   return { point, title: messageName(message), seq: message.seq, lines: [...lines, bytes(message.bytes)] };
 }
 
-/** When to look at a message: the moment at which it has just left. */
+/** Returns the time at which a message was sent, to which the page seeks to show the message. */
 function momentOf(piece: SpaceTime, seq: number): number | undefined {
   const message =
     piece.items.find((item) => item.seq === seq)?.message ?? piece.pending.find((one) => one.seq === seq);
   return message?.sentAt;
 }
 
-/** The message that a key leads to; null when there is none that way, undefined for other keys. */
+/** Returns the message that a key press selects; null if there is none in that direction, undefined if the key is not handled. */
 function step(
   key: string,
   { arrows }: SpaceTimeLayout,

@@ -3,7 +3,7 @@ import type { AlertRow } from '../../model/frame.ts';
 import { formatMoment } from '../../model/time.ts';
 import { say } from '../strings/index.ts';
 
-/** What a real Prometheus would tell the operator now, each with the rule that says so. */
+/** Lists the alerts that a real Prometheus would be firing now, each with its alerting rule. */
 export function AlertsList({ alerts }: { readonly alerts: readonly AlertRow[] }) {
   if (alerts.length === 0) return null;
   return (

@@ -15,7 +15,10 @@ import { deliveryOf } from '../base/lookup.ts';
 import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
-/** Why the changefeed lags, in a sentence. Below it, each step leads to its thing, and the last to the action behind it all. */
+/**
+ * Says in a sentence why a changefeed lags, and lists the chain of causes below. Each link selects its entity, and the last seeks to the
+ * command at the root.
+ */
 export function Blame({ frame, changefeed }: { frame: Frame; changefeed: ChangefeedRow }) {
   const { lagMs = null, starting = true, cause = null } = deliveryOf(frame, changefeed.id) ?? {};
   const calm = lagMs === null || starting ? say.lane.noCheckpoint : say.lane.calm(age(lagMs));
@@ -104,7 +107,7 @@ function refOf(link: ChainLink): EntityRef | null {
   }
 }
 
-/** The command that began the root's fault, or stopped its process. */
+/** Returns the command that injected the root cause's fault, or stopped its process. */
 function commandBehind(
   { fault, who, sinceMs }: Cause,
   commands: readonly ScenarioCommand[],

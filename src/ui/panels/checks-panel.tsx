@@ -13,12 +13,12 @@ import { OutcomeParts } from '../widgets/outcome-card.tsx';
 import { AlertsList } from './alerts-list.tsx';
 import { Said } from '../glossary/term.tsx';
 
-/** A scrolling area without anything to focus in it must take the focus itself, or the keyboard cannot scroll it. */
+/** Makes a scrolling area focusable. If nothing inside it can take the focus, the keyboard could not scroll it otherwise. */
 function reachable(area: HTMLElement | null): void {
   area?.setAttribute('tabindex', '0');
 }
 
-/** Every check with how often it was evaluated, violations with the way to their moment, caveats, and active faults. */
+/** Lists every check with its number of evaluations, the violations as links to their moments, the caveats, and the active faults. */
 export function ChecksPanel() {
   const { controller } = usePage();
   const { shown, marks, scenario } = useUi((state) => ({

@@ -9,8 +9,8 @@ import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 
 /**
- * Sends the example's lines one by one, and runs up to the answer of each. Where the run cannot go on, it goes back first, as a verb
- * does. A refusal ends the example, and so does anything that the visitor does to the run meanwhile.
+ * Sends the console example's lines one by one, and runs until each is answered. If the run cannot continue, it first seeks back, as a
+ * verb's button does. A refusal ends the example, and so does any user action on the run.
  */
 export async function runExample(controller: Controller): Promise<void> {
   const { store } = controller.run;
@@ -31,7 +31,10 @@ export async function runExample(controller: Controller): Promise<void> {
   if (playing) controller.play();
 }
 
-/** In a bank a transfer. Otherwise a put and a get, and the same get at a follower, which refuses it. A string says why there are none. */
+/**
+ * Returns the console example's actions: a transfer in a bank workload, otherwise a put, a get, and the same get at a follower, which
+ * refuses it. A string says why there is no example.
+ */
 function linesOf({ scenario, commands, frame, selection, lastRegion }: UiState): readonly Action[] | string {
   if (scenario === null || frame === null) return [];
   const region = chosenRegion(frame, selection, lastRegion);

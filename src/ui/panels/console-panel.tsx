@@ -12,7 +12,7 @@ import { runExample } from './console-example.ts';
 
 const TYPED: ReadonlySet<string> = new Set(Object.keys(RAW_ACTIONS));
 
-/** RawKV, transactions and the tools of disaster recovery by hand: a line is typed, sent at the cursor, and answered by the cluster. */
+/** A console for RawKV, transaction and disaster recovery commands. A typed line is sent at the playhead, and the simulated cluster answers. */
 export function ConsolePanel() {
   const { controller } = usePage();
   const answers = useUi((state) => state.console);
@@ -63,7 +63,7 @@ export function ConsolePanel() {
   );
 }
 
-/** The first answer takes its place, so `onStart` moves the focus on. */
+/** The button that runs the console's example. The first answer replaces the button, so `onStart` must move the focus elsewhere. */
 function Example({ onStart }: { onStart: () => void }) {
   const { controller } = usePage();
   const hasBank = useUi(({ scenario }) => scenario !== null && banksOf(scenario).length > 0);
@@ -86,7 +86,7 @@ function Example({ onStart }: { onStart: () => void }) {
   );
 }
 
-/** The line that is typed. Arrow keys fetch earlier ones. */
+/** The console's input line. The up and down arrow keys recall earlier lines. */
 function Prompt() {
   const { controller } = usePage();
   const [line, setLine] = useState('');

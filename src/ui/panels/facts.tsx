@@ -6,16 +6,16 @@ import { say, tell } from '../strings/index.ts';
 
 type Fact = InspectionFact<string>;
 
-/** A longer value is a message or a file, which stands under its name. */
+/** A fact's value longer than this many characters is a message or a file, and is shown below its name. */
 const TEXT_MIN = 90;
-/** A longer value is a phrase, and no figure. */
+/** A fact's value longer than this many characters is laid out as a phrase, not as a number. */
 const PHRASE_MIN = 26;
-/** A longer list would end well below the dock's edge. */
+/** The most facts in one column. A longer column would end well below the dock's edge. */
 const COLUMN_ROWS = 6;
-/** Scripts know these labels, so their range is in a tooltip. */
+/** The facts that are rates. Scripts depend on these labels, so the period of measurement is given in a tooltip instead. */
 const RATES = ['writesPerSecond', 'readsPerSecond', 'rowsPerSecond'] as const;
 
-/** The groups of facts, as items of the inspector's grid. A value that differs from the one `before` is marked. */
+/** Renders an inspection's groups of facts in the inspector's grid. A value that differs from its value in `before` is highlighted. */
 export function Facts({
   inspection,
   before,
@@ -23,7 +23,8 @@ export function Facts({
   inspection: Inspection<string>;
   before: Inspection<string> | null;
 }) {
-  // `Blame` says what holds a changefeed, and `ProgressTable` has the progress of a Region's followers.
+  // Skip the group that another component shows: `Blame` has what holds a changefeed back, and `ProgressTable` a Region's follower
+  // progress.
   const shownElsewhere = tell([
     'inspect.label',
     inspection.ref.startsWith('changefeed:') ? 'heldBy' : 'progress',
@@ -69,7 +70,7 @@ function Row({ fact, was = fact.value }: { fact: Fact; was: string | undefined }
   );
 }
 
-/** `inspector.css` gives each shape its number of columns. */
+/** Classifies a group of facts by their number and length. `inspector.css` gives each class its number of columns. */
 function shapeOf(facts: readonly Fact[]): 'texts' | 'phrases' | 'list' | 'figures' {
   const longest = Math.max(...facts.map(({ value }) => value.length));
   if (longest > 2 * TEXT_MIN) return 'texts';

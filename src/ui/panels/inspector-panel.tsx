@@ -23,7 +23,7 @@ import { TakeFiles } from './take-files.tsx';
 import { OfferItems } from '../actions/offer-items.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 
-/** What the selected thing is, what changed since the last step, and what can be done to it now. */
+/** The inspector: the selected entity's state, what changed since the last step, and the actions available on the entity. */
 export function InspectorPanel() {
   const { controller } = usePage();
   const { selection, inspection, before, frame, playing } = useUi((state) => ({
@@ -79,7 +79,10 @@ export function InspectorPanel() {
   );
 }
 
-/** Scripts rely on the peer ids in a Region's facts. The page names each peer by its store, and writes timestamps, as the stage does. */
+/**
+ * Formats an inspection as the stage does: each peer is named by its store, and timestamps are short. The facts themselves keep peer ids,
+ * on which scripts rely.
+ */
 function worded(inspection: Inspection, { peers }: Frame): Inspection<string> {
   const region = regionOf(inspection.ref);
   const byStore = (words: string, id: string) => {
@@ -122,7 +125,7 @@ function Changes({ before, now }: { before: Inspection<string>; now: Inspection<
   );
 }
 
-/** What can be done to the selection now. */
+/** A button that opens the menu of actions available on the selection. */
 function Actions({ offers }: { offers: readonly Offer[] }) {
   const [menu, setMenu] = useState<{ byKeyboard: boolean } | null>(null);
   if (offers.length === 0) return null;

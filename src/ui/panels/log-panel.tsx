@@ -18,7 +18,7 @@ import { Switch } from '../widgets/switch.tsx';
 import { useRealIds } from '../widgets/use-ids.ts';
 
 const FAMILIES: readonly string[] = [...new Set(TRACE_KINDS.map((kind) => kind.slice(0, kind.indexOf('.'))))];
-/** Plain words for what was observed up to the cursor. A line leads to its moment and its thing. */
+/** The log of events up to the playhead, in plain language. A click on a line seeks to its time and selects its entity. */
 export function LogPanel() {
   const { log, at } = useUi((state) => ({ log: state.log, at: Math.round(state.shownAt) }));
   const scroller = useRef<HTMLDivElement>(null);
@@ -30,7 +30,8 @@ export function LogPanel() {
     if (range !== null) return firstN;
     return logFilter.showsAll || playing ? undefined : commandN;
   });
-  // Only a new last line scrolls: reading back must not be disturbed. What matters is read from the newest command on, and a range from its start.
+  // Scroll only when the last line or the start line changes, so that reading back is not disturbed. The log of important events starts at
+  // the newest command, and a range at its first line.
   useEffect(() => {
     const first = scroller.current?.querySelector<HTMLElement>(`[data-line="${startsAt}"]`);
     if (lastN >= 0) scroller.current?.scrollTo({ top: first?.offsetTop ?? scroller.current.scrollHeight });
@@ -90,7 +91,7 @@ function LogRow({ record, count: times, isNow }: LogLine & { isNow: boolean }) {
   );
 }
 
-/** Only the page knows which commands are the script's. */
+/** Formats a log line. A command's line also says whether the script or the user gave the command, which only the page knows. */
 function lineOfRecord({ at, event }: TraceRecord, { commands, original }: UiState): string {
   if (event.kind !== 'command.applied' && event.kind !== 'command.refused') return tellEvent(event);
   const added = commands
@@ -168,7 +169,7 @@ function toneOf(event: TraceEvent): string {
   }
 }
 
-/** The thing a line is about, for the shared selection. */
+/** Returns a reference to the entity that an event concerns, so that a log line can select it; null if there is none. */
 function refOfEvent(event: TraceEvent): string | null {
   if ('region' in event && event.region !== 0) return refTo.region(event.region);
   if ('store' in event) return refTo.store(event.store);

@@ -3,7 +3,7 @@ import type { StoreId } from '../../model/ids.ts';
 import { say } from '../strings/index.ts';
 import { Sideways } from '../widgets/sideways.tsx';
 
-/** What the leader knows of each follower, and what it does about it. Nothing where nobody leads. */
+/** A table of the Raft leader's replication progress for each follower. Renders nothing if the Region has no leader. */
 export function ProgressTable({ log }: { log: LogMatrix }) {
   const followers = log.rows.flatMap(({ store, progress }) =>
     progress === null ? [] : [{ store, progress }],

@@ -7,7 +7,7 @@ import { say } from '../strings/index.ts';
 
 const FIRST = 'SELECT count(*), sum(balance) FROM bank.accounts';
 
-/** Asks a real SQLite that has the rows of a simulated database at the moment shown; the answer follows the run. */
+/** A box for SQL queries against a real SQLite that holds a simulated database's rows at the playhead. The result updates as the run moves. */
 export function QueryBox({ process }: { process: ProcessId }) {
   const [line, setLine] = useState(FIRST);
   const [text, setText] = useState(FIRST);
@@ -50,7 +50,7 @@ function Rows({ columns, rows, more }: Answer) {
         <thead>
           <tr>
             {columns.map((name, i) => (
-              // Two columns may have one name.
+              // The key includes the index, since two columns may have the same name.
               <th key={`${i} ${name}`} scope="col" className="pr-4 text-left font-normal text-ink-3">
                 {name}
               </th>
@@ -74,7 +74,10 @@ function Rows({ columns, rows, more }: Answer) {
   );
 }
 
-/** One question is under way at a time; when the run has moved on meanwhile, the next one follows. */
+/**
+ * Returns the result of an SQL query at the playhead. One query runs at a time, and is repeated if the playhead or the text changed
+ * meanwhile.
+ */
 function useAnswer(process: ProcessId, text: string): Result<Answer> | null {
   const { openDatabase } = usePage();
   const at = useUi((state) => state.shownAt);

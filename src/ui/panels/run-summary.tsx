@@ -11,7 +11,7 @@ import { usePage, useUi } from '../state/context.ts';
 import { longSpan } from '../strings/format.ts';
 import { say, tellStory } from '../strings/index.ts';
 
-/** The story for who does not know yet what all this is about; links rely on its id. */
+/** The id of the introductory story, which is offered to newcomers. Links rely on this id. */
 const PRIMER = 'resolved-ts';
 
 type Config = ScenarioDoc['config'];
@@ -33,7 +33,7 @@ function timer(us: number): string {
   return us >= 120 * US_PER_S ? longSpan(us) : `${us / US_PER_S} s`;
 }
 
-/** The inspector while nothing is selected: the run's timers beside the others, and what the run is about. */
+/** The inspector's content while nothing is selected: the run's fast and production timers side by side, and the story's summary. */
 export const RunSummary = memo(function RunSummary() {
   const { store, openStory } = usePage();
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);

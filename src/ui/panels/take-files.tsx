@@ -4,7 +4,7 @@ import { saveFile } from '../base/file.ts';
 import { usePage } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 
-/** Everything that changefeeds have written up to the moment shown, in one archive. */
+/** A button that downloads everything that changefeeds have written up to the playhead, as one ZIP archive. */
 export function TakeFiles() {
   const { controller, crashed, engine, store } = usePage();
   const take = async (): Promise<void> => {

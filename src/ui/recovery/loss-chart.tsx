@@ -24,7 +24,7 @@ const RIGHT = 14;
 const DRAWN = ['nothing', 'undo', 'redo'] as const;
 const GRID = { tickPx: 28, label: (ms: number) => `${ms / 1_000} s` };
 
-/** RPO over the run, with the disaster as a mark that can be dragged. */
+/** Plots the RPO that a disaster would cause at each moment of the run. The disaster's moment is a marker that can be dragged. */
 export function LossChart({
   prospects,
   place,
@@ -38,7 +38,7 @@ export function LossChart({
   const size = useSize(area);
   const colours = useColours();
   const chosen = must(prospects[place], 'prospect');
-  // Prospects are evenly spaced.
+  // The candidate disaster times are evenly spaced, so the first two give the step.
   const from = prospects[0]?.at ?? 0;
   const stepUs = (prospects[1]?.at ?? from + 1) - from;
   const window = { from, to: from + (prospects.length - 1) * stepUs };
@@ -85,7 +85,7 @@ function layersOf(prospects: readonly Prospect[], chosen: Prospect, colours: Pal
   return [...curves, { is: 'mark', at: chosen.at, colour: colours.bad, width: 2 }, ...dots];
 }
 
-/** A pill with an arrow to either side. */
+/** Returns the shapes of the marker's drag handle: a pill with an arrow to either side. */
 function gripAt(x: number, colours: Palette): Shape[] {
   const arrows = [-1, 1].map((side): Shape => {
     const points = [

@@ -10,7 +10,7 @@ import { Watermarks } from './watermarks.tsx';
 import { WayDetails } from './way-details.tsx';
 import { WaysTable } from './ways-table.tsx';
 
-/** A disaster at any moment of the run, and what each way of recovery makes of it. */
+/** The dock's tool that simulates a disaster at any moment of the run, and compares the results of the recovery methods. */
 export function RecoveryTool() {
   const { scenario, commands, ready } = useUi((state) => ({
     scenario: state.scenario,
@@ -51,7 +51,7 @@ function Survey() {
   return <Ways prospects={prospects} />;
 }
 
-/** Begins with the run's own disaster, and its own way. */
+/** Compares the recovery methods at a chosen disaster time. It starts with the run's own disaster and recovery method, if the run has any. */
 function Ways({ prospects }: { prospects: readonly Prospect[] }) {
   const commands = useUi((state) => state.commands);
   const own = commands.find((command) => command.do === 'disaster' || command.do === 'switchover');

@@ -4,10 +4,10 @@ import type { Prospect, Rehearsal } from '../../model/drill.ts';
 import type { SimTime } from '../../model/time.ts';
 import { usePage } from '../state/context.ts';
 
-/** A drag has come to rest after this long. */
+/** Recoveries are simulated once the dragged disaster time has been unchanged for this long. */
 const REST_MS = 150;
 
-/** What a disaster would cost at each moment of the run on the page; null until that is known. */
+/** Returns what a disaster would cost at each moment of the open run; null until that is computed. */
 export function useProspects(): readonly Prospect[] | null {
   const { engine, controller } = usePage();
   const [prospects, setProspects] = useState<readonly Prospect[] | null>(null);
@@ -17,7 +17,7 @@ export function useProspects(): readonly Prospect[] | null {
   return prospects;
 }
 
-/** Each way after a disaster at `at`, as they come in. */
+/** Simulates each recovery method after a disaster at `at`, and returns the results that have arrived so far. */
 export function useRehearsals(at: SimTime): readonly Rehearsal[] {
   const { engine, controller } = usePage();
   const [known, setKnown] = useState<{ at: SimTime; all: readonly Rehearsal[] }>({ at, all: [] });

@@ -6,10 +6,10 @@ import { useColours } from '../chart/use-colours.ts';
 import { say } from '../strings/index.ts';
 import { strokeOf } from './way-line.ts';
 
-/** The way that can recover up to a watermark lends it its colour. */
+/** The recovery method that can restore data up to each watermark. The watermark's bar gets that method's colour. */
 const WAYS: Partial<Record<(typeof WATERMARKS)[number], DrillWay>> = { durable: 'redo', syncpoint: 'undo' };
 
-/** Each stage of a change's way as a bar on one clock, which ends at the disaster. */
+/** A bar for the watermark of each stage of replication, on a shared time axis that ends at the disaster. */
 export function Watermarks({ prospect: { at, marks } }: { prospect: Prospect }) {
   const colours = useColours();
   const nowMs = at / US_PER_MS;

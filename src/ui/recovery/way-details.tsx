@@ -6,11 +6,11 @@ import { usePage, useUi } from '../state/context.ts';
 import { say } from '../strings/index.ts';
 import { ok } from '../../base/result.ts';
 
-/** The run is played from so long before the disaster. */
+/** A recovery is played from this long before the disaster. */
 const RUN_UP_US = 300 * US_PER_MS;
 const SHOWN_MAX = 40;
 
-/** One way: its command, its phases, and the transactions that it does not bring back. */
+/** The details of one recovery method: its command, its phases, and the transactions that it does not restore. */
 export function WayDetails({
   way,
   prospect,

@@ -2,7 +2,10 @@ import type { DrillWay } from '../../model/drill.ts';
 import type { Stroke } from '../base/pen.ts';
 import type { Palette } from '../theme/palette.ts';
 
-/** How the line of a way is drawn. Undo and flashback reach the same state, and share one. A switchover loses nothing, and has none. */
+/**
+ * Returns the line style of a recovery method. Undo and flashback reach the same state, and share a style. A switchover loses nothing, and
+ * has no line.
+ */
 export function strokeOf(way: DrillWay, { ink3, s1, s2 }: Palette): Stroke {
   const colour = { nothing: ink3, undo: s2, flashback: s2, redo: s1, switchover: 'none' }[way];
   return { colour, width: 2, dashes: way === 'nothing' ? [3, 3] : [] };

@@ -6,7 +6,7 @@ import { age, count } from '../strings/format.ts';
 import { say, tell } from '../strings/index.ts';
 import { strokeOf } from './way-line.ts';
 
-/** Losses are known at once; the downtime when the way has been rehearsed. */
+/** A table that compares the recovery methods. Data loss is known at once; a method's downtime appears once the method has been simulated. */
 export function WaysTable({
   prospect,
   rehearsals,
@@ -90,7 +90,7 @@ function Remark({ words }: { words: string }) {
   );
 }
 
-/** Undefined until the way has been rehearsed; null if the service never comes back. */
+/** Formats a recovery's downtime. `rtoMs` is undefined until the method has been simulated, and null if the service never comes back. */
 function downtimeWords(rtoMs: number | null | undefined): string {
   if (rtoMs === undefined) return '…';
   return rtoMs === null ? '–' : age(rtoMs);

@@ -19,7 +19,7 @@ const LISTED = {
 export type Area = 'raft' | keyof typeof LISTED;
 export const AREAS: readonly Area[] = ['raft', ...(Object.keys(LISTED) as (keyof typeof LISTED)[])];
 
-/** `RULES` itself lists those of Raft and Regions. */
+/** Returns the area under which a rule is listed. The rules of Raft and Regions have no list of their own, so they are the default. */
 export function areaOf(rule: RuleSpec): Area {
   return AREAS.find((area) => area !== 'raft' && LISTED[area].includes(rule)) ?? 'raft';
 }

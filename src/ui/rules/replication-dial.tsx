@@ -6,7 +6,10 @@ export type ReplicationMode = ScenarioDoc['config']['replication']['mode'];
 
 const MODES: readonly ReplicationMode[] = ['leader', 'broadcast', 'ranges', 'forward', 'pull'];
 
-/** How entries get to other zones, with what that comes to in this cluster: said before anything runs. */
+/**
+ * A menu of the modes that replicate Raft entries to other zones, with the traffic that the mode saves in this cluster, computed without a
+ * run.
+ */
 export function ReplicationDial({
   cluster,
   mode,

@@ -20,7 +20,10 @@ import type { Area } from './areas.ts';
 import { ReplicationDial } from './replication-dial.tsx';
 import { rulesAbout } from './search.ts';
 
-/** Protocol rules as switches. A rule cannot be withdrawn from the past, so a change builds the run again, up to the same moment. */
+/**
+ * The dock's tool that switches protocol rules on and off. A rule cannot change in the middle of a run, so a switch reruns the scenario up
+ * to the same moment.
+ */
 export function RulesTool() {
   const { controller } = usePage();
   const scenario = useUi((state) => state.opening?.scenario ?? state.scenario);
@@ -96,7 +99,7 @@ export function RulesTool() {
 
 interface RuleRowProps {
   readonly rule: RuleSpec;
-  /** What the rule demands, with its terms marked. */
+  /** The rule's description, split so that its glossary terms can be marked. */
   readonly pieces: ReturnType<typeof splitTerms>;
   readonly on: boolean;
   readonly onSwitch: (on: boolean) => void;

@@ -3,7 +3,10 @@ import { RULES } from '../../scenario/rules/index.ts';
 import type { RuleSpec } from '../../scenario/rules/rule.ts';
 import { tellRule } from '../strings/index.ts';
 
-/** A rule about a transfer speaks of "a new leader". So each subject has its usual names, and what its rules say in English. */
+/**
+ * Synonyms for the rule search: the common names of each topic, and a pattern for the English text of its rules. For example, a rule about
+ * a transfer says "a new leader".
+ */
 const SUBJECTS: readonly (readonly [names: string, said: RegExp])[] = [
   [
     'transfer, move, handover, 迁移, 转移, 切换, 切主',
@@ -24,13 +27,16 @@ const SUBJECTS: readonly (readonly [names: string, said: RegExp])[] = [
   ['DDL, 表结构变更', /schema change|R-DDL/],
 ];
 
-/** The rules that have every word of the query, in any form. Those that only share its subject come last. */
+/**
+ * Returns the rules that contain every word of the query, in any form. Rules that match only by word form or topic come after the literal
+ * matches.
+ */
 export function rulesAbout(query: string): readonly RuleSpec[] {
   const typed = query.trim().toLowerCase();
   const words = wordsOf(query);
   const textOf = (rule: RuleSpec) => `${rule.id} ${rule.words} ${tellRule(rule)}`;
   const literal = RULES.filter((rule) => textOf(rule).toLowerCase().includes(typed));
-  // The parts of an id mean nothing apart.
+  // A query that is a rule id is matched only literally, since an id's parts mean nothing on their own.
   if (words.length === 0 || typed.startsWith('r-')) return literal;
   const related = RULES.filter((rule) => {
     const subjects = SUBJECTS.flatMap(([names, said]) =>

@@ -19,14 +19,14 @@ import type { Bindings, Offer } from './use-bindings.ts';
 
 interface Props {
   readonly beat: Beat;
-  /** The caption that its button leads to. */
+  /** The following caption, to which this caption's button leads; undefined for the last caption. */
   readonly next: Beat | undefined;
   readonly number: number;
   readonly bindings: Bindings;
   readonly remove: () => void;
 }
 
-/** Edits one caption. */
+/** The form row that edits one caption: its moment, its text, what it points at, and its button's label. */
 export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   const page = usePage();
   const { id, on } = beat;
@@ -120,7 +120,7 @@ export function CaptionLine({ beat, next, number, bindings, remove }: Props) {
   );
 }
 
-/** Binds a caption to the playhead's moment or to a turning point, and keeps its words. */
+/** A control that binds an existing caption to the playhead's moment or to an event, and keeps its text. */
 function Rebind({ id, number, bindings }: { id: string } & Pick<Props, 'number' | 'bindings'>) {
   const page = usePage();
   const toggle = useRef<HTMLButtonElement>(null);

@@ -11,7 +11,7 @@ import { usePage } from '../state/context.ts';
 import type { Page } from '../state/page.ts';
 import { say } from '../strings/index.ts';
 
-/** Changes one command of the run: what is done, and when. */
+/** The form that changes the action and the time of one of the run's commands. */
 export function EditCommand() {
   const page = usePage();
   const { store, controller } = page;
@@ -28,7 +28,7 @@ export function EditCommand() {
     void act();
   };
   const save = async (action: Action, at: SimTime) => {
-    // At a later moment, the command as it is would stand in its own way.
+    // Do not check a command that moves to a later time: the unedited command would have run by then, and could cause a false refusal.
     const refusal = at > formerAt ? null : await newRefusal(page, action, former, at);
     if (refusal !== null) return refusal;
     const done = await editCommand(controller, editing, at, formatAction(action));
@@ -55,7 +55,10 @@ export function EditCommand() {
   );
 }
 
-/** Asks the engine just before `at`. What it also holds against the former action does not count, since another command of that instant may settle it. */
+/**
+ * Returns why the engine would refuse `action` just before `at`, or null. A refusal that `former` also gets is ignored, since another
+ * command at the same time may resolve it.
+ */
 async function newRefusal({ controller, engine, store }: Page, action: Action, former: Action, at: SimTime) {
   if (samePlain(action, former)) return null;
   const { cursor } = store.getState();

@@ -10,7 +10,7 @@ import { retell } from './retell.ts';
 import type { Bindings, Offer } from './use-bindings.ts';
 import { draftAt, setDraft, useDraft } from './use-draft.ts';
 
-/** Writes a caption for the playhead's moment and the selection. */
+/** The form that adds a caption at the playhead's moment, pointing at the selection by default. */
 export function NewCaption({ story, bindings }: { story: string; bindings: Bindings }) {
   const page = usePage();
   const { controller, store } = page;
@@ -25,7 +25,7 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Bindi
     playing: state.playing,
     selection: state.selection,
   }));
-  // A choice from the list holds until something else is selected.
+  // The caption's target as chosen from the menu. The choice holds until the selection changes.
   const [chosen, choose] = useState<{ selection: EntityRef | null; points: EntityRef | undefined } | null>(
     null,
   );
@@ -39,7 +39,7 @@ export function NewCaption({ story, bindings }: { story: string; bindings: Bindi
     const { marks } = store.getState();
     setDraft(draftKey, null);
     pick(null);
-    // The button is disabled now, and would drop the focus.
+    // Focus the text field, since the Add button is now disabled and would lose the focus.
     field.current?.focus();
     const done = await retell(page, (telling) =>
       ok({ ...telling, beats: withCaption(telling.beats, added, bound.at, marks) }),

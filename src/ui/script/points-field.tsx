@@ -10,7 +10,7 @@ interface Props {
   readonly onChange: (points: EntityRef | undefined) => void;
 }
 
-/** Chooses what a caption points at: what it does now, the selection, a part that cannot be selected, or nothing. */
+/** A menu that chooses what a caption points at: its current target, the selection, a part of the stage that cannot be selected, or nothing. */
 export function PointsField({ points, onChange }: Props) {
   const selected = useUi(({ selection }) => pointsOf(selection));
   const withIds = useRealIds();
@@ -37,7 +37,7 @@ export function PointsField({ points, onChange }: Props) {
   );
 }
 
-/** The thing may not exist at the playhead, so its reference alone names it. */
+/** Derives a display name from an entity's reference alone, since the entity may not exist at the playhead. */
 function nameOf(ref: EntityRef): string {
   return ref
     .replace(/^peer:(\d+)@/, 'Region $1 · store ')

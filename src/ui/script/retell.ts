@@ -12,15 +12,15 @@ type Author = Pick<Page, 'controller' | 'engine' | 'store'>;
 /** Captions that were removed together, with their moments if those were known. */
 type Removal = readonly { readonly beat: Beat; readonly at: SimTime | null }[];
 
-/** What an edit makes of the run's words, and of the removals that can still be undone. */
+/** A function that edits the run's title, summary and captions, and may also change the list of removals that can be undone. */
 type Edit = (
   telling: Telling,
   removals: readonly Removal[],
 ) => Result<Telling & { readonly removals?: readonly Removal[] }>;
 
 /**
- * Removals are kept with the drafts, so that they outlast a reload. Many lessons share a story's id, so the key also has the words
- * that are left, and the pace to which the removed moments belong.
+ * Returns the storage key for a scenario's removed captions, which are kept with the drafts to survive a reload. Many lessons share a
+ * story's id, so the key also hashes the title, the remaining captions, and the Raft tick on which the removed times depend.
  */
 export function removalsKey({ id, title, beats, config }: ScenarioDoc): string {
   return `${id}/removed/${hash32(JSON.stringify([title, config.raft.tickUs, beats.map(({ caption }) => caption)]))}`;
@@ -28,7 +28,10 @@ export function removalsKey({ id, title, beats, config }: ScenarioDoc): string {
 
 const removalsOf = (scenario: ScenarioDoc) => JSON.parse(draftAt(removalsKey(scenario)) ?? '[]') as Removal[];
 
-/** Gives the run another title and other captions. They are written for all its commands, so none counts as a click any more. */
+/**
+ * Applies an edit to the run's title, summary and captions. Captions are written for all of the run's commands, so no command counts as a
+ * user's click afterwards.
+ */
 export function retell({ controller, engine, store }: Author, edit: Edit): Promise<Result<unknown>> {
   return controller.retell(async () => {
     const open = await engine.document();
@@ -39,7 +42,8 @@ export function retell({ controller, engine, store }: Author, edit: Edit): Promi
     const next = retold(open, { ...telling, beats: aheadOfClicks(telling.beats, state) });
     if (!next.ok) return next;
     setDraft(removalsKey(open), null);
-    // Two lessons that were both emptied have one key, and neither may lose its captions.
+    // Keep the removals already stored under the new key: two lessons whose captions were all removed share a key, and neither may lose
+    // them.
     const all = [...removalsOf(next.value), ...removals];
     if (all.length > 0) setDraft(removalsKey(next.value), JSON.stringify(all));
     return next;

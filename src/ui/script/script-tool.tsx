@@ -20,7 +20,7 @@ import { CaptionsForm } from './captions-form.tsx';
 import { TryNext } from './try-next.tsx';
 import { withZoneNames } from '../base/zone-name.ts';
 
-/** What is done to the run and what is said about it: its commands, the branches that were left, and its captions. */
+/** The dock's Script tool: the run's commands, its abandoned branches, and its captions. */
 export function ScriptTool() {
   const { isPhone } = useVenue();
   const scenario = useUi((state) => state.scenario);
@@ -54,7 +54,7 @@ function Head() {
     ({ versions, tryNext: text, scenario, original, commands, shownAt }) => ({
       undos: versions.undo.length,
       redos: versions.redo.length,
-      // The suggestion belongs to a caption, and holds as long as that does.
+      // The suggested next action belongs to a caption, and is shown only while that caption still applies.
       tryNext:
         scenario !== null && original !== null && shownAt < holdsUntil(original, scenario, commands)
           ? text
@@ -117,7 +117,7 @@ function CommandList() {
   return (
     <ol aria-label={say.script.commands}>
       {commands.map((command, index) => {
-        // The page adds this command by itself, when a run goes past its end.
+        // Hide the command that the page adds automatically when a run continues past its end.
         if (isContinuation(command)) return null;
         const flag = flags.find((each) => each.command === index);
         const words = asLine(withIds(withZoneNames(flag?.words ?? stepWords(command, commands), { azs })));
@@ -163,7 +163,7 @@ function CommandList() {
   );
 }
 
-/** The futures that an action or an edit has left, the newest first. */
+/** Lists the branches of the run that an action or an edit has abandoned, the newest first. */
 function Branches() {
   const { controller } = usePage();
   const { branches, commands } = useUi((state) => ({

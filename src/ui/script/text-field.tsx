@@ -6,12 +6,12 @@ import { retell } from './retell.ts';
 import { draftAt, setDraft, useDraft } from './use-draft.ts';
 
 interface Props {
-  /** Unique within the run. */
+  /** The field's name in the key of its draft. Must be unique within the run. */
   readonly name: string;
   readonly value: string;
-  /** Puts the trimmed text into the run, or says what is wrong with it. */
+  /** Applies the trimmed text to the run's title, summary or captions, or returns an error message. */
   readonly edit: (telling: Telling, text: string) => Result<Telling>;
-  /** With rows it has several lines. */
+  /** If set, the field is a textarea with this many rows instead of a single line. */
   readonly rows?: number;
   readonly className: string;
   readonly 'aria-label': string;
@@ -19,11 +19,11 @@ interface Props {
   readonly maxLength?: number;
 }
 
-/** Edits one text of the run, and applies it when the field is left. A refused text stays in the field, above the reason. */
+/** A field that edits one text of the run, and applies it on blur. A rejected text stays in the field, with the reason below. */
 export function TextField({ name, value, edit, rows, ...attributes }: Props) {
   const page = usePage();
   const story = useUi(({ scenario }) => scenario?.id);
-  // Many runs share a story's id, so a draft also belongs to the words that it replaces.
+  // Many runs share a story's id, so a draft's key also includes the text that the draft replaces.
   const keyOf = (replaced: string) => `${story}/${name}/${replaced}`;
   const key = keyOf(value);
   const draft = useDraft(key);
@@ -38,12 +38,12 @@ export function TextField({ name, value, edit, rows, ...attributes }: Props) {
     const done = await retell(page, (telling) => (isOpen() ? edit(telling, text.trim()) : fail('')));
     setProblem(done.ok ? '' : done.error);
     if (!done.ok || !isOpen()) return;
-    // The author may have typed on meanwhile.
+    // The user may have typed more while the edit was applied. Keep that text as a draft of the new value.
     const newest = draftAt(key);
     setDraft(key, null);
     if (newest !== null && newest !== text) setDraft(keyOf(text.trim()), newest);
   };
-  // A field can go without losing the focus first, and come back with a draft.
+  // Apply the draft on mount and unmount too: a field can be removed without a blur event, and be mounted again with a draft.
   const applyNewest = useEffectEvent(apply);
   useEffect(() => {
     queueMicrotask(() => void applyNewest());

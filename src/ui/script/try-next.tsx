@@ -9,7 +9,7 @@ import { actInScript } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
 import { say, tell } from '../strings/index.ts';
 
-/** What a story suggests to do, in words, as long as it can be done. */
+/** A button for the action that the story suggests trying next. It is shown only while the action is possible. */
 export function TryNext({ text }: { text: string }) {
   const { controller } = usePage();
   const offers = useMemo(() => {

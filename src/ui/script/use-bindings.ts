@@ -10,14 +10,14 @@ export interface Offer extends Binding {
 }
 
 export interface Bindings {
-  /** The playhead's moment. */
+  /** The option that binds a caption to the playhead's time. */
   readonly moment: Offer;
   readonly events: readonly Offer[];
-  /** Why there are no events; null if there are some. */
+  /** Why there is no event to bind a caption to; null if there are some. */
   readonly whyNot: NoAnchor | null;
 }
 
-/** What a caption can be bound to at the playhead. Events are looked up while the run rests. */
+/** Returns the time and the events to which a caption can be bound at the playhead. Events are looked up only while the run is paused. */
 export function useBindings(): Bindings {
   const { engine, store } = usePage();
   const { at, isMoving, selection, commands } = useUi((state) => ({

@@ -1,7 +1,10 @@
 import { useSyncExternalStore } from 'react';
 import { tabStorage } from '../storage/storage.ts';
 
-/** Words that were typed but are not yet in the run. They last as long as the tab, so no change of tool or story and no reload loses them. */
+/**
+ * The storage prefix of drafts: text that was typed but is not yet in the run. Drafts last as long as the tab, and survive reloads and
+ * changes of tool or story.
+ */
 
 const PREFIX = 'raftide.draft/';
 const drafts = new Map<string, string | null>();

@@ -31,7 +31,10 @@ export function CaptureCard({ row, nowMs }: { row: CaptureRow; nowMs: number }) 
   );
 }
 
-/** A span's water level: how near to now it is resolved (fill) and checkpointed (tick), over this many rounds of the resolved ts. */
+/**
+ * The length of a span's progress bar, in resolved-ts intervals before now. The fill shows the span's resolved ts, and the tick its
+ * checkpoint.
+ */
 const SPAN_SCALE = 24;
 
 function SpanLine({ span, nowMs }: { span: CaptureSpanRow; nowMs: number }) {

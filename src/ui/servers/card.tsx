@@ -5,7 +5,10 @@ import { usePage, useUi } from '../state/context.ts';
 import { describe } from '../state/describe.ts';
 import { say } from '../strings/index.ts';
 
-/** The cards of a usual zone take three lines each, and one row even beside the Inspector. `double` has two columns of spans. */
+/**
+ * The widths of server cards. A typical zone's cards take three lines each, and fit in one row even beside the inspector. `double` has two
+ * columns of spans.
+ */
 const WIDTHS = {
   rest: 'flex-[1_1_100px] sm:max-w-[236px]',
   narrow: 'flex-[1_1_190px] sm:max-w-[236px]',
@@ -14,7 +17,10 @@ const WIDTHS = {
   double: 'w-[520px]',
 } as const;
 
-/** A server as a button: a click selects it, and a right click has its actions. Hatching is dead, as on the stage. */
+/**
+ * A server's card, as a button: a click selects the server, and a right click opens its actions. A server that is not up is hatched, as on
+ * the stage.
+ */
 export function Card({
   refName,
   title,
@@ -26,10 +32,10 @@ export function Card({
 }: {
   refName: EntityRef;
   title: string;
-  /** What a screen reader says, if that is not the thing's description. */
+  /** The accessible name. Defaults to the description of the entity. */
   name?: string;
   health?: ProcessHealth;
-  /** A few words beside the title, while the server is up. */
+  /** A short text beside the title, shown only while the server is up. */
   tag?: ReactNode;
   width?: keyof typeof WIDTHS;
   children?: ReactNode;

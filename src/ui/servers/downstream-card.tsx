@@ -47,7 +47,7 @@ export function DownstreamCard({
   );
 }
 
-/** Upstream is gone: what is left here, and what is not. */
+/** Summarizes the downstream cluster after the upstream cluster is gone: the data lost, and the state of the recovery. */
 function AfterDisaster({ bill }: { bill: RecoveryReport }) {
   const { rpoMs, lostTxns, way, rtoMs } = bill;
   const moving = way === 'switchover' && rtoMs === null;
@@ -76,8 +76,8 @@ function stateOf({ way, claimedTs, rtoMs, equal }: RecoveryReport): string {
 }
 
 /**
- * How far behind the second cluster is. That keys differ is no fault while changes are on their way:
- * only what still differs when nothing is left to come has been lost.
+ * Shows how far the downstream cluster lags. Keys may differ while changes are in flight, so they count as lost only if they still differ
+ * after the changefeed has drained.
  */
 function Standing({ downstream, delivery }: { downstream: DownstreamRow; delivery: Delivery | undefined }) {
   const differ = downstream.missing + downstream.stale + downstream.extra;

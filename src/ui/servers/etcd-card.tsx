@@ -13,7 +13,7 @@ export function EtcdCard({ frame, server: { id, health } }: { frame: Frame; serv
   );
 }
 
-/** Who owns the changefeeds, and for how long. Where etcd runs inside PD, PD's card has these lines. */
+/** Shows which capture is the TiCDC owner, and the time left on its lease. If etcd runs inside PD, these lines are on PD's card. */
 export function EtcdLines({ frame: { etcd } }: { frame: Frame }) {
   if (etcd === null) return null;
   if (etcd.ownerProcess === null)

@@ -31,7 +31,7 @@ export function PdCard({ frame, server: { id, health } }: { frame: Frame; server
   );
 }
 
-/** A member that does not lead grants nothing: whom it follows, or why there is nobody. */
+/** The status of a PD member that does not lead, and so grants no timestamps: the leader that it follows, or why there is none. */
 function Follower({ frame, members }: { frame: Frame; members: readonly PdRow[] }) {
   const leader = members.find((row) => row.leader)?.process;
   const up = members.filter(({ process }) =>

@@ -19,7 +19,7 @@ import { PdCard } from './pd-card.tsx';
 import { StoreCard } from './store-card.tsx';
 import { TargetCard } from './target-card.tsx';
 
-/** A row of cards for each zone, then what the changefeeds write to, and the links between the zones. */
+/** The dock's Servers tool: a row of server cards for each zone, then the changefeeds' targets, then the links between zones. */
 export function ServersTool() {
   const { frame, at } = useUi((state) => ({ frame: state.shown, at: state.shownAt }));
   if (frame === null) return null;
@@ -106,7 +106,7 @@ function ServerCard({ frame, server, nowMs }: { frame: Frame; server: ProcessRow
   );
 }
 
-/** Both directions between two zones: what they carry, and what that costs. */
+/** A card for the link between two zones, with the traffic of both directions and its monthly cost. */
 function LinkCard({ frame, zones: [a, b] }: { frame: Frame; zones: readonly [ZoneId, ZoneId] }) {
   const rows = frame.links.filter(({ from, to }) => (from === a && to === b) || (from === b && to === a));
   const sum = (field: 'bytesPerS' | 'messagesPerS' | 'usdPerMonth') =>

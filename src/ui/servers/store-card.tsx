@@ -9,10 +9,10 @@ import { say } from '../strings/index.ts';
 import { realStoreName } from '../subjects/imported.ts';
 import { Card } from './card.tsx';
 
-/** Clocks are never quite right; only an error that matters is said. */
+/** A store's card shows its clock offset only from this size on, since every clock is slightly off. */
 const CLOCK_SAID_US = 5_000;
 
-/** A store's queues, its disk and its clock. */
+/** A card with a store's queue lengths, fsync latency and clock. */
 export function StoreCard({ row, server }: { row: StoreRow; server: ProcessRow }) {
   const name = useUi(({ scenario }) =>
     scenario !== null && isImported(scenario) && row.cluster === 'upstream'

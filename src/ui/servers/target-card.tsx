@@ -7,7 +7,10 @@ import { describe } from '../state/describe.ts';
 import { say } from '../strings/index.ts';
 import { Card } from './card.tsx';
 
-/** What a changefeed has written to a queue, to object storage or to a database: how it compares, and how far readers may rely on it. */
+/**
+ * A card for a changefeed's target (queue, object storage or database): how its data compares with upstream, and up to when readers may
+ * rely on the data.
+ */
 export function TargetCard({ frame, row, nowMs }: { frame: Frame; row: TargetRow; nowMs: number }) {
   const ref = refTo.process(row.process);
   const state = frame.changefeeds.find(({ id }) => id === row.changefeed)?.state ?? 'normal';
@@ -31,7 +34,7 @@ export function TargetCard({ frame, row, nowMs }: { frame: Frame; row: TargetRow
   );
 }
 
-/** The most important first. */
+/** Returns the lines of a target's card, the most important first. */
 function linesOf(row: TargetRow, nowMs: number): readonly ReactElement[] {
   const { balances, difference, parts, reader } = row;
   const newest = parts.reduce((ts, { upToTs }) => (upToTs > ts ? upToTs : ts), TS_ZERO);
@@ -66,7 +69,7 @@ function linesOf(row: TargetRow, nowMs: number): readonly ReactElement[] {
   return lines;
 }
 
-/** While changes are on their way, some keys differ: that is no fault. */
+/** Counts the keys in which the target differs from upstream. Differences are normal while changes are in flight. */
 function Difference({ keys, equal, missing, stale, extra }: NonNullable<TargetRow['difference']>) {
   const differing = (
     [
@@ -84,7 +87,7 @@ function Difference({ keys, equal, missing, stale, extra }: NonNullable<TargetRo
   );
 }
 
-/** Without the right sum the database shows a moment that never was. */
+/** Shows the sum of the bank balances in the target. A wrong sum means that the target shows a state that never existed upstream. */
 function Sum({ sum, expected }: NonNullable<TargetRow['balances']>) {
   return (
     <div className={`${sum === expected ? 'text-ink-3' : 'text-warn'}`}>

@@ -10,7 +10,7 @@ const MERGE: ScenarioCommand = { at: 5_000, do: 'mergeRegion', region: 4, target
 const SPLIT_WRITE = { at: 7_000, do: 'put', key: 'm-test999', value: 'test-of-region-4' } as const;
 const MERGE_WRITE = { at: 9_000, do: 'put', key: 'm-test999', value: 'test-of-merge-4' } as const;
 
-/** The script, and the driver's method for each action. */
+/** Splits `commands`, and returns the script and the name of the driver's method for each action. */
 function split(commands: readonly ScenarioCommand[], run: Partial<ActedRun> = {}) {
   const isClick = (command: ScenarioCommand) => command !== SCRIPTED;
   const { script, actions } = splitCommands({ commands, isClick, continues: true, freezes: null, ...run });

@@ -9,9 +9,12 @@ import {
 } from '../../scenario/document/test-write.ts';
 import type { JsonObject } from '../../scenario/document/sparse.ts';
 
-/** Decides which commands of a run a Playwright demo gives by its steps. The others are part of the scenario that it opens. */
+/**
+ * Decides which of a run's commands a Playwright demo performs as steps. The remaining commands are part of the scenario that the demo
+ * opens.
+ */
 
-/** The driver's method for one of the four verbs, with its arguments. */
+/** A call of the Playwright driver's method for one of the four verb buttons, with its arguments. */
 export interface VerbCall {
   readonly method: 'split' | 'merge' | 'moveLeader' | 'killCapture';
   readonly target: JsonObject;
@@ -19,31 +22,34 @@ export interface VerbCall {
 
 export interface DemoAction {
   readonly command: ScenarioCommand;
-  /** Null for an action that is typed. */
+  /** The driver call that clicks a verb's button; null if the action has to be typed as text. */
   readonly verb: VerbCall | null;
 }
 
 export interface ActedRun {
   readonly commands: readonly ScenarioCommand[];
-  /** True for a command that the visitor gave and the run accepted. The driver throws on one that is refused. */
+  /** True for a command that the user gave and the run accepted. The Playwright driver throws on a refused command. */
   readonly isClick: (command: ScenarioCommand) => boolean;
-  /** True where a click continues the run, which is everywhere but in an imported cluster. */
+  /** True if a click makes the run continue past its end, as in every run but that of an imported cluster. */
   readonly continues: boolean;
-  /** Null unless the verbs send test writes. Then it has the moments at which a merge froze a Region. */
+  /** The times at which a merge froze a Region, if the verb buttons send test writes; otherwise null. */
   readonly freezes: readonly SimTime[] | null;
 }
 
-/** Splits a run's commands so that the `actions`, taken in a run with the `script`, give exactly the same list. */
+/**
+ * Splits a run's commands into a `script` and `actions`, such that performing the actions in a run with that script gives exactly the
+ * original list.
+ */
 export function splitCommands(run: ActedRun): { script: ScenarioCommand[]; actions: DemoAction[] } {
   const { commands, isClick, continues } = run;
   const continuation = commands.findIndex(isContinuation);
-  // An action before the continuation was no click, and a click in its place would continue the run too early.
+  // A command before the `continueRun` command was not a click, and clicking it in the demo would continue the run too early.
   const isContinued = (index: number) => !continues || (continuation >= 0 && index > continuation);
   const actions = new Map<ScenarioCommand, DemoAction>();
   const given = new Set<ScenarioCommand>();
   for (const [index, command] of [...commands.entries()].reverse()) {
     const next = commands[index + 1];
-    // An action comes after all else of its moment.
+    // A performed action is added after all other commands of its time, so only the last commands of a moment can become actions.
     const isLast = next?.at !== command.at || given.has(next);
     if (!isLast || isTestWrite(command, commands)) continue;
     if (isContinuation(command)) {

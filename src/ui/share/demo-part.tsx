@@ -11,7 +11,7 @@ import { Part } from './part.tsx';
 const COMMANDS = `npm install ./raftide-${VERSION}.tgz playwright-core\nnode ${SCRIPT_FILE}`;
 const SOURCE = 'num w-full resize-none rounded-md border border-line bg-paper px-2 py-1 text-2xs';
 
-/** The Playwright script of the open run. It scrolls into view if the palette opened the dialog for it. */
+/** The share dialog's section with the open run's Playwright script. It scrolls into view if the palette opened the dialog for this section. */
 export function DemoPart() {
   const { controller, engine, store, crashed } = usePage();
   const [script, setScript] = useState('');

@@ -56,14 +56,17 @@ async function freezesIn(engine: Pick<EngineCalls, 'trace'>, before: SimTime): P
   return (await engine.trace(filter)).records.map(({ at }) => at);
 }
 
-/** A caption of the driver names what it points at inside its text. */
+/** Converts a caption to the Playwright driver's markup, which names the caption's target inside the text. */
 function captionOf({ caption, points }: Beat): string {
   if (points === undefined) return caption;
-  // This is a caption's source, whose brackets the tag `marked` must not translate.
+  // This is a caption's source text, so avoid the `marked` template tag, which would translate the brackets.
   return caption.replaceAll(/\*\*(.+?)\*\*/g, (_, phrase: string) => String.raw`[[${points}|${phrase}]]`);
 }
 
-/** A demo ends at the playhead, unless that is before the effect of its last click. */
+/**
+ * Returns when a demo ends: at the playhead if that is after the last click, else once that click has had its effect. An unplayed run ends
+ * after `UNWATCHED_S` of video.
+ */
 function endOf(
   scenario: ScenarioDoc,
   clicks: readonly ScenarioCommand[],

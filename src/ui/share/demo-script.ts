@@ -13,21 +13,21 @@ import { textOf } from '../state/command-text.ts';
 import type { DemoAction } from './demo-actions.ts';
 import { jsFields, jsLiteral, jsObject } from './js-literal.ts';
 
-/** Writes the source of a Playwright demo. A visitor's text goes only into string literals, never into a comment or a file name. */
+/** Writes the source of a Playwright demo. Text from the user goes only into string literals, never into a comment or a file name. */
 
 export const SCRIPT_FILE = 'demo.mjs';
 const VIDEO_FILE = 'demo.mp4';
 
-/** In seconds of video. Of a gap between two steps that is `longest` or more, only the `start` and the `end` are played. */
+/** In seconds of video: if the gap between two steps is `longest` or more, the demo plays only its first `start` and last `end` seconds. */
 const GAP_S = { longest: 120, start: 30, end: 3 };
 
 export interface DemoPlan {
-  /** The run without the actions. */
+  /** The scenario that the demo opens, without the commands that the demo performs as `actions`. */
   readonly scenario: ScenarioDoc;
   readonly actions: readonly DemoAction[];
   readonly captions: readonly { readonly at: SimTime; readonly words: string }[];
   readonly endAt: SimTime;
-  /** Options of `openDemo`. */
+  /** The options that the script passes to `runDemo`, which are those of `openDemo`. */
   readonly options: JsonObject;
 }
 
@@ -62,14 +62,14 @@ export function writeDemoScript(plan: DemoPlan): string {
   ].join('\n');
 }
 
-/** A story of the library, and the call of the package that returns it. */
+/** A story of the library, with the source code of the package call that returns it. */
 interface Story {
   readonly doc: ScenarioDoc;
   readonly from: 'libraryDoc' | 'withTimers';
   readonly source: string;
 }
 
-/** The story that a scenario was made from, on the scenario's timers; null for a scenario of one's own. */
+/** Returns the library story that a scenario was made from, converted to the scenario's timers; null for a user's own scenario. */
 function storyUnder(scenario: ScenarioDoc): Story | null {
   const story = libraryDoc(scenario.id);
   if (story === null) return null;
@@ -80,7 +80,7 @@ function storyUnder(scenario: ScenarioDoc): Story | null {
   return { doc, from: 'withTimers', source: `withTimers(${id}, '${name}').value` };
 }
 
-/** The action at which the story's script was cut short, if that alone explains the scenario's commands. */
+/** Returns the action at which the story's script was cut short, if that cut alone explains the scenario's commands. */
 function scriptStop(
   whole: readonly ScenarioCommand[],
   { scenario, actions }: DemoPlan,
@@ -94,7 +94,7 @@ function scriptStop(
   );
 }
 
-/** The source that names the run: a story's id, a story with the fields that differ, or a whole document. */
+/** Returns the source code that specifies the demo's run: a story's id, a story with the fields that differ, or a whole document. */
 function opening(scenario: ScenarioDoc, story: Story | null) {
   const declared = (source: string) => ({ declaration: [`const run = ${source};`, ''], run: 'run' });
   if (story === null) return { imports: [], ...declared(jsLiteral(written(scenario))) };
@@ -107,7 +107,7 @@ function opening(scenario: ScenarioDoc, story: Story | null) {
   };
 }
 
-/** The fields in which `scenario` differs from `story`, as a document writes them. */
+/** Returns the fields in which `scenario` differs from `story`, in the form that a JSON document has. */
 function changedFields(story: ScenarioDoc, scenario: ScenarioDoc): JsonObject {
   const [before, after, whole] = [written(story), written(scenario), plain(scenario)];
   return Object.fromEntries(
@@ -117,7 +117,7 @@ function changedFields(story: ScenarioDoc, scenario: ScenarioDoc): JsonObject {
   );
 }
 
-/** The document of a scenario. Each command begins with its moment, in seconds. */
+/** Converts a scenario to its JSON document. Each command's first field is its time, in seconds. */
 function written(scenario: ScenarioDoc): JsonObject {
   const commands = scenario.commands.map(({ at, do: kind, ...fields }) =>
     plain({ at: formatSeconds(at), do: kind, ...fields }),
@@ -128,7 +128,7 @@ function written(scenario: ScenarioDoc): JsonObject {
 function actionSteps({ scenario, actions }: DemoPlan, stop: DemoAction | undefined): Step[] {
   const scriptEnd = scenario.commands.at(-1)?.at ?? 0;
   const stopAt = stop === undefined ? -1 : actions.indexOf(stop);
-  // A verb that keeps the script opens the dock. From then on every click keeps it.
+  // A verb that must keep the script's later commands makes the driver open the dock. From then on, every click keeps the script.
   const opensDock = actions.findIndex(
     ({ command, verb }, i) => verb !== null && (command.at < scriptEnd || i < stopAt),
   );
@@ -147,7 +147,7 @@ function actionSteps({ scenario, actions }: DemoPlan, stop: DemoAction | undefin
   });
 }
 
-/** The calls that take the run from one step's moment to the next. `rate` is in simulated seconds per second. */
+/** Returns the driver calls that advance the run from one step's time to the next. `rate` is in simulated seconds per second of video. */
 function travel(from: SimTime, to: SimTime, rate: number): string[] {
   const call = (method: string, at: SimTime) => `${method}('${formatSeconds(at)}')`;
   const simulatedUs = (videoS: number) => Math.ceil(videoS * rate * US_PER_S);

@@ -1,13 +1,16 @@
 import type { EmbedView } from '../state/tools.ts';
 
-/** The address of the embedded page: versioned, since pages of others depend on it. */
+/** Returns the URL that embeds one pane of a run. The URL has a version, since other people's pages depend on it. */
 export function embedAddress(link: string, pane: EmbedView): string {
   const [page = '', hash = ''] = link.split('#');
   const base = page.replace(/\?.*$/, '');
   return `${base}?embed=v1&view=${pane}#${hash}`;
 }
 
-/** HTML to paste into another page. It fills its column, and is high enough for the chart in that of a blog. */
+/**
+ * Returns the iframe HTML to paste into another page. The iframe fills the width, and is tall enough for the chart in a typical blog
+ * column.
+ */
 export function embedSnippet(link: string, pane: EmbedView, title: string): string {
   const words = title.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;');
   return `<iframe src="${embedAddress(link, pane).replace(/&/g, '&amp;')}" title="${words}" height="700" loading="lazy" style="width:100%;box-sizing:border-box;border:1px solid #ccc;border-radius:8px"></iframe>`;

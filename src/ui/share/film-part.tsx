@@ -10,7 +10,10 @@ import { Part } from './part.tsx';
 import { paneElement } from '../image/picture.ts';
 import { sourceOf } from '../image/source.ts';
 
-/** A film seeks through the open run. That would close a lesson, and moves neither a curve nor two runs side by side. */
+/**
+ * True if the current screen can be recorded as video. Recording seeks through the open run, which would close a lesson, and would animate
+ * neither a trade-off curve nor two runs side by side.
+ */
 export function canFilm({ screen, lesson, tradeOff }: UiState): boolean {
   return brokenRuleOf(screen) === null && lesson?.isOpen !== true && tradeOff === null;
 }

@@ -17,7 +17,7 @@ export function jsLiteral(value: Json, indent = ''): string {
   return jsObject(jsFields(value, inner), indent);
 }
 
-/** The fields of an object, such as `seed: 7`. */
+/** Writes each field of an object as JavaScript source, such as `seed: 7`. */
 export function jsFields(value: Readonly<Record<string, Json>>, indent = INDENT): string[] {
   return Object.entries(value).map(
     ([name, field]) => `${/^[a-z]\w*$/i.test(name) ? name : jsString(name)}: ${jsLiteral(field, indent)}`,
@@ -36,7 +36,7 @@ function enclosed(brackets: '[]' | '{}', items: readonly string[], indent: strin
   return `${open}\n${items.map((item) => `${indent}${INDENT}${item},\n`).join('')}${indent}${close}`;
 }
 
-/** JSON's escapes are valid in JavaScript, so only the kind of quotes changes. */
+/** Writes a single-quoted JavaScript string. JSON's escapes are valid in JavaScript, so only the quotes need to change. */
 function jsString(text: string): string {
   const escaped = JSON.stringify(text).slice(1, -1);
   return `'${escaped.replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;

@@ -4,7 +4,7 @@ import { aheadOfClicks, captionsOf } from '../state/authoring.ts';
 import type { Page } from '../state/page.ts';
 import { choicesOf } from '../state/viewpoint.ts';
 
-/** The open run as a lesson of its captions, with what its author has chosen to see. */
+/** Returns the address that opens the current run as a lesson of its captions, with the display options that its author chose. */
 export async function addressAsLesson({ store, engine }: Pick<Page, 'store' | 'engine'>): Promise<Address> {
   const state = store.getState();
   const run = { ...(await engine.document()), beats: aheadOfClicks(captionsOf(state), state) };

@@ -10,7 +10,7 @@ import { embedSnippet } from './embed-snippet.ts';
 import { Part } from './part.tsx';
 import type { SharedLink } from './use-link.ts';
 
-/** Offered for a plain run. An open lesson is shared as one anyway. */
+/** The checkbox that shares the run as a lesson. Shown only for a plain run, since an open lesson is always shared as a lesson. */
 export function LessonChoice({
   link,
   onChange,

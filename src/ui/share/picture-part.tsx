@@ -7,7 +7,7 @@ import { Part } from './part.tsx';
 import { paneElement, exportImage, type PictureFormat } from '../image/picture.ts';
 import { sourceOf } from '../image/source.ts';
 
-/** What a picture can be taken of: whatever fills the screen, and the open dock. */
+/** The panes that can be exported as an image: the screen's main view, and the open dock (`details`). */
 type PaneName = 'story' | 'breaking' | 'details';
 
 function panesOf({ screen, tool }: UiState): readonly PaneName[] {

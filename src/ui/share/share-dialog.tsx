@@ -11,7 +11,7 @@ import { EmbedPart, LessonChoice, LinkPart, OneFilePart } from './link-parts.tsx
 import { PicturePart } from './picture-part.tsx';
 import { useLink } from './use-link.ts';
 
-/** Everything that leaves the page: the link, a frame for another page, the document, a Playwright script, pictures and a film. */
+/** The dialog for sharing and exporting a run: as a link, an embed, a document, a trace, a Playwright script, an image or a video. */
 export function ShareDialog() {
   const { store } = usePage();
   const hasPicture = useUi(({ screen }) => !hidesRun(screen));

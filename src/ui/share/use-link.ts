@@ -6,13 +6,13 @@ import { addressAsLesson } from './lesson-address.ts';
 
 export interface SharedLink {
   readonly isLesson: boolean;
-  /** Empty until the link is made. */
+  /** The link's URL; empty until it has been built. */
   readonly text: string;
-  /** Makes it again, for a run that has played on. */
+  /** Builds the link again, since the run may have advanced after `text` was built. */
   readonly make: () => Promise<Result<string>>;
 }
 
-/** The link that Share hands out: to what is on the screen, or to the run as a lesson. */
+/** Returns the link that the Share dialog offers: to the current screen, or to the run as a lesson. */
 export function useLink(isLesson: boolean): SharedLink {
   const page = usePage();
   const [made, setMade] = useState({ isLesson, text: '' });

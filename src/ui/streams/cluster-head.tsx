@@ -7,7 +7,10 @@ import { useAct } from './use-act.ts';
 
 export const SIGNAL = { up: 'kill', down: 'restart', paused: 'resume' } as const;
 
-/** Settings and processes. A setting is changed by the statement that an operator would type. */
+/**
+ * The header of a streaming cluster, with its settings and processes. Changing a setting sends the SQL statement that an operator would
+ * type.
+ */
 export function ClusterHead({
   stream: { id, params, barrierRpc, policy, processes },
 }: {

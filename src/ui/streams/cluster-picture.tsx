@@ -9,20 +9,23 @@ import { say } from '../strings/index.ts';
 import { useSize } from '../widgets/layer.tsx';
 import { ViewCard } from './view-card.tsx';
 
-/** Between cells, px. The changefeed comes in through a gap of its own on the left. */
+/** The horizontal gap between view cards, in pixels. The changefeed's pipe enters through an extra gap on the left. */
 const GAP_X = 72;
-/** In a column of text the pipes are short, and have no labels. */
+/** The horizontal gap between view cards in a narrow picture, where the pipes are short and have no labels. */
 const SHORT_GAP_X = 36;
 const GAP_Y = 18;
 const FLAGS_MAX = { long: 5, short: 2 };
-/** A pipe with flags above it and a label below. */
+/** The height that a pipe needs, with barrier flags above it and a label below. */
 const LABELLED_PIPE_PX = 31;
-/** A narrower card has no room for why it is late. */
+/** The least width of a view's card. A narrower card has no room to say why the view is late. */
 const CARD_MIN = 140;
-/** From this height on, a card stacks its epochs. */
+/** From this height on, a view's card stacks its epochs vertically. */
 const TALL_EM = 16;
 
-/** The views of a cluster in the direction of the data, with a line around each graph. Without room for pipes they are a list. */
+/**
+ * Draws a streaming cluster's materialized views in the direction of the data, with an outline around each graph. Without room for pipes,
+ * the views are a list.
+ */
 export function ClusterPicture({
   stream,
   selected,
@@ -111,12 +114,15 @@ export function ClusterPicture({
   );
 }
 
-/** The row from which a pipe comes to its view, so that the two of a join do not cross. A long one runs between two rows. */
+/**
+ * Returns the row from which a pipe reaches its view, for sorting a join's two pipes so that they do not cross. A pipe that skips a column
+ * runs between two rows.
+ */
 function arrivesIn(from: Place | undefined, to: Place): number {
   return from?.column === to.column - 1 ? from.row : Math.max(1, to.row) - 0.5;
 }
 
-/** It keeps to the gaps between cards. Barriers that wait in it are flags. */
+/** Draws a pipe into a view, routed through the gaps between cards. Barriers that wait in the pipe are drawn as flags. */
 function Pipe({
   pipe,
   from,
@@ -136,7 +142,7 @@ function Pipe({
   const height = step.y - GAP_Y;
   const x = to.column * step.x + gap;
   const y = to.row * step.y + height * share;
-  // On a low card, the flags of a join's lower pipe stand where the upper one has its label.
+  // On a short card, a join's upper pipe has no label, since the lower pipe's flags would cover it.
   const hasLabel = isLong && (share >= 0.5 || height / to.view.inputs.length >= LABELLED_PIPE_PX);
   let way = `M${x - gap} ${y}`;
   if (from !== undefined) {

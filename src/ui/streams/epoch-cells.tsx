@@ -6,7 +6,7 @@ import { useSize } from '../widgets/layer.tsx';
 import { fitEpochs } from './fit-epochs.ts';
 import './epochs.css';
 
-/** A view's epochs: stacked with their states in a tall card, and otherwise a strip. They are numbered by barrier. */
+/** Shows a view's epochs, numbered by barrier: stacked with their states in a tall card, and otherwise as a horizontal strip. */
 export function EpochCells({
   stream,
   view,
@@ -59,7 +59,10 @@ export function EpochLegend() {
   );
 }
 
-/** Joins the cells that the last query has read. It slants where their epochs differ. The cards' grid places them, so they are measured once: give it a `key` that changes when they move. */
+/**
+ * A line between the epoch cells that the last query read, slanted if their epochs differ. It measures the cells once, so give it a `key`
+ * that changes when they move.
+ */
 export function QueryLine({ area }: { area: RefObject<HTMLElement | null> }) {
   const line = useRef<SVGGElement>(null);
   useEffect(() => {

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { EpochCell } from '../../model/streaming/rows.ts';
 import { fitEpochs } from './fit-epochs.ts';
 
-/** Eight epochs from `first` on, on a narrow card. */
+/** Fits eight epochs, starting at `first`, on a narrow card, and returns the resulting strip as text. */
 function stripOf(first: number, committed: number, read?: number): string {
   const cells = Array.from({ length: 8 }, (_, i): EpochCell => ({
     epoch: first + i,

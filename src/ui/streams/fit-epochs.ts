@@ -1,13 +1,16 @@
 import type { EpochCell } from '../../model/streaming/rows.ts';
 import type { Size } from '../base/geometry.ts';
 
-/** The measures of a strip, as in `epochs.css`. */
+/** The dimensions of a strip of epoch cells. These values must match `epochs.css`. */
 const HEIGHT_EM = 1.35;
 const DIGIT_EM = 0.66;
 const GAP_PX = 2;
 const EDGES_PX = 4;
 
-/** The cells that a strip has room for. The oldest go first, but the view's newest commit and the epoch that a query has read go last. */
+/**
+ * Returns the epoch cells that fit in a strip. The oldest are dropped first, but the view's newest commit and the epoch that a query read
+ * are dropped last.
+ */
 export function fitEpochs(
   cells: readonly EpochCell[],
   read: number | undefined,

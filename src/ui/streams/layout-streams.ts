@@ -6,7 +6,7 @@ export interface Place {
   readonly row: number;
 }
 
-/** Views that are published together, and the cells that the line around them takes. */
+/** A graph of views that are published together, with the grid cells that its outline covers. */
 export interface GraphBox {
   readonly id: string;
   readonly places: readonly Place[];
@@ -16,7 +16,7 @@ export interface GraphBox {
   readonly rows: number;
 }
 
-/** Cells of a grid: each view to the right of those that it reads, and no view inside the line of another graph. */
+/** Assigns the views to grid cells: each view right of the views that it reads, and none inside another graph's outline. */
 export function layoutStreams(views: readonly ViewRow[]): readonly GraphBox[] {
   const depths = new Map<string, number>();
   const depthOf = (name: string) => depths.get(name) ?? -1;

@@ -7,7 +7,7 @@ import { LIMITS } from '../../scenario/document/limits.ts';
 import { say, tell } from '../strings/index.ts';
 import { useAct } from './use-act.ts';
 
-/** A statement goes to every cluster; the newest answer of each stands above the line. */
+/** An input line that sends an SQL statement to every streaming cluster. Each cluster's newest answer is shown above the input. */
 export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
   const act = useAct();
   const [line, setLine] = useState('');
@@ -59,7 +59,7 @@ export function SqlBox({ streams }: { streams: readonly StreamRow[] }) {
   );
 }
 
-/** Rows stand side by side: the room is wide and low. */
+/** Shows the answer to an SQL statement. Its rows are laid out side by side, since the space is wide and short. */
 function Answer({ at, ok, says, columns, rows }: SqlAnswer) {
   return (
     <>

@@ -10,7 +10,10 @@ import { ViewDetails } from './view-details.tsx';
 import './streams.css';
 import { WayStrip } from './way-strip.tsx';
 
-/** Every streaming cluster, the view that is selected, and a line for SQL. `lit` is what the verb under the pointer works on. */
+/**
+ * Shows every streaming cluster, the selected view's details, and an SQL input. `lit` holds the entities on which the hovered verb button
+ * would act.
+ */
 export function StreamsBoard({ lit = [] }: { lit?: readonly EntityRef[] | undefined }) {
   const { streams, selection, hasVerbs } = useUi((state) => ({
     streams: state.shown?.streams,

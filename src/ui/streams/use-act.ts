@@ -2,7 +2,7 @@ import type { Action } from '../../model/command.ts';
 import { actAlone, actInScript } from '../state/act-alone.ts';
 import { usePage } from '../state/context.ts';
 
-/** Carries an action out. A statement is answered only as time goes on, so it starts a paused run. */
+/** Returns a function that performs an action. An SQL statement also resumes a paused run, since its answer takes simulated time. */
 export function useAct(): (action: Action) => void {
   const { controller } = usePage();
   return (action) => {

@@ -9,7 +9,7 @@ import { say, tell } from '../strings/index.ts';
 import { SIGNAL } from './cluster-head.tsx';
 import { useAct } from './use-act.ts';
 
-/** The definition of a view, the whole chain of what holds it, and what can be done to it. */
+/** Shows a materialized view's definition, the whole chain of causes that delays the view, and buttons for its actions. */
 export function ViewDetails({
   streams,
   stream,
@@ -19,13 +19,13 @@ export function ViewDetails({
   streams: readonly StreamRow[];
   stream: StreamRow;
   view: ViewRow;
-  /** The four verbs offer the commonest actions already. */
+  /** True if the four verb buttons are shown. They already offer the most common actions, so those are left out here. */
   hasVerbs: boolean;
 }) {
   const act = useAct();
   const { name, process, rowUs, cause, logBytes, logFor } = view;
   const health = stream.processes.find(({ id }) => id === process)?.health ?? 'up';
-  // Clusters side by side are there to be compared: what can be done in all of them is.
+  // Several clusters are shown in order to be compared, so an action applies to all of them if all have this view.
   const everywhere = streams.every(({ views }) =>
     views.some((other) => other.name === name && other.state !== 'restarting'),
   );

@@ -3,7 +3,10 @@ import { say } from '../strings/index.ts';
 
 const STOPS = ['tikv', 'topic', 'actor', 'published'] as const;
 
-/** One row from the client's commit to a query's answer. A new balance lights up, so that the eye can follow it. */
+/**
+ * Shows one account's balance at each stage from the client's commit to a query's answer. A changed balance flashes, so that it is easy to
+ * follow.
+ */
 export function WayStrip({ way }: { way: RowWay }) {
   const words = say.streams.way;
   return (

@@ -6,33 +6,33 @@ import type { Statement } from '../../model/words/index.ts';
 
 export type Arrival = EventOf<'sql.committed' | 'queue.appended' | 'storage.put'>;
 
-/** How the cards of one fork name things, so that they agree with each other. */
+/** Formatters that all cards of one "Why it broke" explanation share, so that they name keys, values and transactions consistently. */
 export interface Names {
-  /** The process of the card. */
+  /** The name of the process that the card is about. */
   readonly who: string;
-  /** The log entry that was harmed, if any. */
+  /** The index of the Raft log entry that the violation concerns; 0 if there is none. */
   readonly entry: number;
-  /** A Region splits or merges, so it matters which one a write goes to. */
+  /** True if a Region splits or merges in this history, so that cards should say which Region a write goes to. */
   readonly hasRegions: boolean;
-  /** A key that looks like a word is called a key. */
+  /** Formats a key. A key that looks like an ordinary word is introduced as a key. */
   key(key: string): string;
   ts(ts: Ts): string;
-  /** The end of a batch of timestamps that the harm names, or else its first. */
+  /** Formats one timestamp of a granted batch: the last if the violation names it, or else the first. */
   granted(last: Ts, count: number): string;
   value(value: string | null): string;
-  /** T1, T2 and so on, in the order of their first mention. */
+  /** Names a transaction T1, T2 and so on, in the order of first mention. */
   txn(startTs: Ts): string;
-  /** The harmed key with its value, or else the first two. */
+  /** Formats the row whose key the violation names, or else the first two rows. */
   rows(keys: readonly string[], values: readonly (string | null)[]): string;
-  /** The harmed change among those that arrived, or else the first. */
+  /** Returns the key and timestamp of the delivered change that the violation names, or else of the first change. */
   change(arrival: Arrival): readonly [key: string, ts: string];
   tell(statement: Statement): string;
 }
 
-/** A sentence for each kind of card, without its full stop. */
+/** For each kind of event card in "Why it broke", a function that returns its sentence without the full stop. */
 export type EventWords = { readonly [Kind in CardKind]: (event: EventOf<Kind>, names: Names) => string };
 
-/** For the words on a bar, where `who` is its lane. */
+/** Formatters for the label of a bar in the history diagram. Here `who` is the process of the bar's lane. */
 export interface BarNames extends Names {
   readonly harmedKey: string;
   readonly subscriber: string;
@@ -41,9 +41,9 @@ export interface BarNames extends Names {
 
 export interface HistoryWords {
   readonly bars: { readonly [State in StateId]: (event: StateEvents[State], names: BarNames) => string };
-  /** A step without words here is a dot. */
+  /** Labels for the marks in the history diagram, by kind of event. An event without a label is drawn as a dot. */
   readonly marks: { readonly [Kind in MarkEvent['kind']]?: (event: EventOf<Kind>, names: Names) => string };
-  /** By the kind of a message, or the type of a Raft message. */
+  /** Labels for the arrows in the history diagram, by the kind of a message or the type of a Raft message. */
   readonly messages: Readonly<Record<string, string>>;
   onItsWay(message: string, duration: string): string;
   readonly overlaps: {
@@ -51,7 +51,7 @@ export interface HistoryWords {
     readonly 'leads-pd': string;
     replicates(key: string): string;
   };
-  /** What a bar's early end is called in the ending with the rule. */
+  /** For each state, the label of a bar that ends early in the run that has the rule on. */
   readonly ends: { readonly [State in StateId]?: string };
   readonly noAnswer: string;
   readonly withRule: string;

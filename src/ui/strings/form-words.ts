@@ -1,6 +1,6 @@
 import type { ActionKind } from '../../model/command.ts';
 
-/** An optional parameter also says what holds while its field is empty. */
+/** A form field's label. An optional parameter also has a text that says what applies while the field is empty. */
 export type FieldWords = string | readonly [label: string, ifEmpty: string];
 
 export type KindWords = readonly [
@@ -9,12 +9,12 @@ export type KindWords = readonly [
   searchWords?: string,
 ];
 
-/** The words of the form for actions and faults. */
+/** The strings of the form that edits actions and faults. */
 export interface FormWords {
-  /** By the id of an action or a fault. */
+  /** The title, field labels and search terms of each form, by the id of its action or fault. */
   readonly kinds: Readonly<Record<ActionKind, KindWords> & Record<string, KindWords>>;
   readonly notes: Readonly<Record<string, string>>;
-  /** A choice that is missing here is a name in the real system, such as `balance-leader`, and is shown as it is. */
+  /** Labels for a field's choices. A choice without a label is a name in the real system, such as `balance-leader`, and is shown unchanged. */
   readonly choices: Readonly<Record<string, string>>;
   readonly submit: string;
   readonly asText: string;

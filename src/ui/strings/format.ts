@@ -3,24 +3,24 @@ import { formatDuration, US_PER_S } from '../../model/time.ts';
 import { formatTs, TS_ZERO, withShortTs } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
-/** `48,212`: without the locale, so that every page and every picture agrees. */
+/** Formats a whole number as `48,212`. It ignores the locale, so that every page and exported image looks the same. */
 export function count(value: number): string {
   return decimal(Math.round(value), 0);
 }
 
-/** `48,212.5`. */
+/** Formats a number with thousands separators and fixed decimals: `48,212.5`. */
 export function decimal(value: number, decimals: number): string {
   const [whole = '', rest] = value.toFixed(decimals).split('.');
   const grouped = whole.replace(/\B(?=(\d{3})+$)/g, ',');
   return rest === undefined ? grouped : `${grouped}.${rest}`;
 }
 
-/** Milliseconds in the unit that reads best: `850 µs`, `12.3 ms`, `2.41 s`. */
+/** Formats milliseconds in the most readable unit: `850 µs`, `12.3 ms`, `2.41 s`. */
 export function ms(value: number): string {
   return formatDuration(Math.round(value * 1_000));
 }
 
-/** An age for gauges, at most three digits: `0.8 s`, `12 s`, `240 ms`. */
+/** Formats an age or lag with at most three digits: `240 ms`, `2.5 s`, `12 s`. */
 export function age(valueMs: number): string {
   if (valueMs < 1_000) return `${Math.round(valueMs)} ms`;
   if (valueMs < 10_000) return `${(valueMs / 1_000).toFixed(1)} s`;
@@ -28,7 +28,7 @@ export function age(valueMs: number): string {
   return `${Math.round(valueMs / 60_000)} min`;
 }
 
-/** A duration for a sentence: `7.8 ms`, `110 ms`, `2.4 s`. */
+/** Formats a duration briefly, for use in a sentence: `7.8 ms`, `110 ms`, `2.4 s`. */
 export function brief(us: number): string {
   if (us < 9_950) return `${(us / 1_000).toFixed(1)} ms`;
   return us < 999_500 ? `${Math.round(us / 1_000)} ms` : tenths(us);
@@ -41,7 +41,7 @@ const UNIT_PAIRS = [
 ];
 const DAYS = { large: 'd', small: 'h', smallS: 3_600, per: 24 };
 
-/** Up to days, in two units at most: `40 s`, `2 min 30 s`, `1 h 42 min`, `3 d 4 h`. */
+/** Formats a duration of up to days, in at most two units: `40 s`, `2 min 30 s`, `1 h 42 min`, `3 d 4 h`. */
 export function longSpan(us: number): string {
   const whole = Math.round(us / US_PER_S);
   if (whole < 60) return whole < 10 ? seconds(us) : `${whole} s`;
@@ -50,17 +50,20 @@ export function longSpan(us: number): string {
   return `${Math.floor(all / per)} ${large}${all % per === 0 ? '' : ` ${all % per} ${small}`}`;
 }
 
-/** Seconds with one decimal. Rounding to milliseconds first keeps a lag of 1.25 s, give or take a microsecond, from flickering between two figures. */
+/**
+ * Formats a duration as seconds with one decimal. It rounds to milliseconds first, so that a lag of 1.25 s, give or take a microsecond,
+ * does not flicker between two values.
+ */
 export function tenths(us: number): string {
   return `${(Math.round(Math.round(us / 1_000) / 100) / 10).toFixed(1)} s`;
 }
 
-/** `940 B/s`, `12.4 kB/s`, `3.1 MB/s`. */
+/** Formats a data rate: `940 B/s`, `12.4 kB/s`, `3.1 MB/s`. */
 export function bytesPerS(value: number): string {
   return `${bytes(value)}/s`;
 }
 
-/** Dollars without the sign: `0.42`, `1,284`. */
+/** Formats US dollars without the currency sign: `0.42`, `1,284`. */
 export function usd(value: number): string {
   return decimal(value, value < 10 ? 2 : 0);
 }
@@ -75,28 +78,28 @@ function trim(value: number): string {
   return String(Math.round(value * 10) / 10);
 }
 
-/** Length of a run: `120 s`, `2.5 s`. */
+/** Formats a duration as seconds with at most one decimal: `120 s`, `2.5 s`. */
 export function seconds(us: number): string {
   return `${trim(us / US_PER_S)} s`;
 }
 
-/** `12 480 · 7`: how the page writes a timestamp. */
+/** Formats a timestamp in the page's short form, with its physical and logical parts: `12 480 · 7`. */
 export function shortTs(ts: Ts): string {
   return ts === TS_ZERO ? '–' : withShortTs(formatTs(ts));
 }
 
-/** Signed, for clocks: `+38 ms`. */
+/** Formats a clock offset with its sign: `+38 ms`. */
 export function offset(us: number): string {
   if (us > 0) return `+${formatDuration(us)}`;
   return us < 0 ? `−${formatDuration(-us)}` : '±0';
 }
 
-/** Fingerprint in two halves of eight digits. */
+/** Formats a run's fingerprint as two groups of eight hex digits. */
 export function fingerprint(hex: string): string {
   return hex.length === 16 ? `${hex.slice(0, 8)} ${hex.slice(8)}` : hex;
 }
 
-/** Log-axis and gauge ticks: `1 ms`, `100 ms`, `10 s`. */
+/** Formats milliseconds as the tick label of an axis or gauge: `1 ms`, `100 ms`, `10 s`. */
 export function tickMs(value: number): string {
   if (value < 1) return `${Math.round(value * 1_000)} µs`;
   if (value < 1_000) return `${trim(value)} ms`;
@@ -104,34 +107,34 @@ export function tickMs(value: number): string {
   return `${trim(value / 60_000)} min`;
 }
 
-/** How many Latin letters a text is wide: a Chinese character counts as two. */
+/** Returns a text's width in Latin letters. A Chinese character counts as two. */
 export function lettersOf(text: string): number {
   return text.length + (text.match(/[\u3000-\u9fff\uff00-\uffef]/g)?.length ?? 0);
 }
 
-/** A text up to its first full stop, English or Chinese. */
+/** Returns a text up to its first full stop, English or Chinese. */
 export function firstSentence(text: string): string {
   return /^.*?(\.(?= )|。)/.exec(text)?.[0] ?? text;
 }
 
-/** First letter large: words of the engine that begin a line of their own. */
+/** Capitalizes the first letter, for example of an engine message that begins a line. */
 export function sentenceCase(words: string): string {
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
 
-/** A timestamp inside a sentence, where a line must not break it. */
+/** Formats a timestamp with no-break spaces, so that it does not wrap inside a sentence. */
 export function unbrokenTs(ts: Ts): string {
   return shortTs(ts).replaceAll(/\s/g, '\u202f');
 }
 
-/** A round trip: `60 ms`, `0.5 ms`. */
+/** Formats a round-trip time: `60 ms`, `0.5 ms`. */
 export function distanceWords(us: number): string {
   return `${Math.round(us / 10) / 100} ms`;
 }
 
 /**
- * A workload's value is its key, a number and dots, and only the number is shown. Any other value loses the dots that pad it, unless only
- * they tell it from one of `others`. An ellipsis of three dots is no padding.
+ * Shortens a stored value for display. A workload's value (key, number and dots) becomes just its number. Any other value loses its padding
+ * of four or more dots, unless only the padding distinguishes it from one of `others`.
  */
 export function withoutPadding(value: string, others: readonly (string | null)[] = []): string {
   const number = /^[^=]*t\d{3,}k\d{4,}=(\d+)(?:\.|…?$)/.exec(value)?.[1];

@@ -28,16 +28,19 @@ export const LANGUAGES: readonly { readonly id: Language; readonly name: string 
 ];
 
 /**
- * The words of the page in its present language. One object whose groups are exchanged by {@link speak}: read it
- * while drawing (`say.map.down`), never keep a part of it in a module's constant.
+ * The page's strings in the current language. {@link speak} replaces this object's groups, so read it while rendering (`say.map.down`), and
+ * never keep a part of it in a module constant.
  */
 export const say: Strings = { ...en };
 
-/** The words of what the engine says, and of the lines of its log. */
+/** The current language's formatters for the engine's statements, and for the lines of its log. */
 let vocabulary: Vocabulary = engineEn;
 let lines: LinesFor<TraceKind> = englishLines;
 
-/** A translation of the fixed texts whose English stands beside the code: of rules, checks and stories by their ids, and of keywords. */
+/**
+ * One language's translations of the texts whose English is defined next to the code: rules, checks and stories by id, search keywords, and
+ * the lazily loaded strings.
+ */
 export interface Catalogues {
   readonly rules: Readonly<Record<string, string>>;
   readonly checks: Readonly<Record<string, string>>;
@@ -51,21 +54,21 @@ export interface Catalogues {
   story(id: string, text: string): string | undefined;
 }
 
-/** Null while English is spoken. */
+/** The current language's translations; null while the language is English. */
 let catalogues: Catalogues | null = null;
 
-/** What the engine says, in the language of the page. A plain text comes back as it is. */
+/** Formats a statement of the engine, or a chain of them, in the page's language. A plain string is returned unchanged. */
 export function tell(told: string | Statement | readonly Statement[]): string {
   if (typeof told === 'string') return told;
   return withShortTs(isStatement(told) ? put(told, vocabulary) : putChain(told, vocabulary));
 }
 
-/** What happened, as a line of the log in the language of the page. */
+/** Formats a trace event as a line of the log, in the page's language. */
 export function tellEvent(event: TraceEvent): string {
   return withShortTs(lineOf(withTypedQuoted(event), lines, vocabulary));
 }
 
-/** Quotes a key or value that looks like a server's name, such as `store-2`, so that the page does not respell it. */
+/** Quotes a key or value that looks like a server's name, such as `store-2`, so that the page does not rewrite it as a display name. */
 function withTypedQuoted(event: TraceEvent): TraceEvent {
   const quoted = ['key', 'primary', 'value', 'expected'].flatMap((field) => {
     const text: unknown = Reflect.get(event, field);
@@ -75,27 +78,33 @@ function withTypedQuoted(event: TraceEvent): TraceEvent {
   return quoted.length === 0 ? event : { ...event, ...Object.fromEntries(quoted) };
 }
 
-/** The words of what the engine says, in the language of the page. */
+/** Returns the formatters for the engine's statements in the page's language. */
 export function spoken(): Vocabulary {
   return vocabulary;
 }
 
-/** The title of a check, which the page knows by its id. */
+/** Returns a check's title in the page's language, or the English `title` if there is no translation. */
 export function tellCheck(id: string, title: string): string {
   return catalogues?.checks[id] ?? title;
 }
 
-/** What a rule demands. */
+/** Returns a protocol rule's description in the page's language. */
 export function tellRule({ id, words }: { readonly id: string; readonly words: string }): string {
   return catalogues?.rules[id] ?? words;
 }
 
-/** The title, the summary or a caption of the story `id`. A text that is not the library's, such as an edited one, stays as it is. */
+/**
+ * Translates the title, the summary or a caption of the story `id`. A text that is not in the library, such as an edited one, is returned
+ * unchanged.
+ */
 export function tellStory(id: string | undefined, text: string): string {
   return catalogues?.story(id ?? '', text) ?? text;
 }
 
-/** The words of a part that a first visit does not load. So the caller brings the English ones. */
+/**
+ * Returns the strings of a lazily loaded part of the page, in the current language. The caller passes the English strings, so that a first
+ * visit need not load them.
+ */
 export function lateWords<Part extends 'bugs' | 'fork' | 'form' | 'menu' | 'messages' | 'waterfall'>(
   part: Part,
   inEnglish: Catalogues[Part],
@@ -103,12 +112,15 @@ export function lateWords<Part extends 'bugs' | 'fork' | 'form' | 'menu' | 'mess
   return catalogues?.[part] ?? inEnglish;
 }
 
-/** What else a keyword of the stories' search is called in the language of the page. */
+/** Returns the translations of a story search keyword in the page's language. */
 export function keywordNames(keyword: string): readonly string[] {
   return catalogues?.keywords[keyword] ?? [];
 }
 
-/** Exchanges the words; the caller draws everything anew. A language other than English is loaded when first spoken. */
+/**
+ * Switches the page's strings to `language`; the caller must then render everything again. A language other than English is loaded on first
+ * use.
+ */
 export async function speak(language: Language): Promise<void> {
   if (language === 'en') {
     Object.assign(say, en);
@@ -130,7 +142,7 @@ export async function speak(language: Language): Promise<void> {
 
 const KEY = 'raftide.language';
 
-/** What the person chose before, else what the browser prefers. */
+/** Returns the language that the user chose earlier, or else the browser's preferred language. */
 export function storedLanguage(): Language {
   const value = browserStorage.get(KEY);
   if (value === 'en' || value === 'zh') return value;

@@ -1,4 +1,4 @@
-/** What every language says: the same groups and parameters, any words. */
+/** The type of a translation of the English strings `T`: the same groups and function parameters, with any text. */
 export type Said<T> = {
   readonly [K in keyof T]: T[K] extends string
     ? string

@@ -3,7 +3,7 @@ import { en } from './en/index.ts';
 import { say, speak } from './index.ts';
 import { zh } from './zh/page/index.ts';
 
-/** Paths of all leaves, e.g. `map.down`. */
+/** Returns the dotted path of every string in a group, such as `map.down`. */
 function leaves(group: object, path = ''): string[] {
   return Object.entries(group).flatMap(([name, said]: [string, unknown]) =>
     typeof said === 'object' && said !== null ? leaves(said, `${path}${name}.`) : [`${path}${name}`],

@@ -1,11 +1,11 @@
-/** Areas of the glossary, in its order. */
+/** The sections of the glossary, in their order. */
 export const AREAS = ['raft', 'region', 'time', 'write', 'cdc', 'ticdc', 'run'] as const;
 export type Area = (typeof AREAS)[number];
 
 /**
- * The words of the field that the page explains where they stand: the first name is the one it is listed under, the
- * others are found in sentences too, those of `zh` in Chinese ones. What they mean is in `strings/`, where it comes
- * from in `references.ts`; both are fetched when a term is first opened.
+ * The technical terms that the page explains in place. A term is listed under its first name; its other names are also recognized in
+ * sentences, and its `zh` names in Chinese ones. Definitions are in `strings/` and sources in `references.ts`; both are loaded when a term
+ * is first opened.
  */
 export const TERMS = [
   { id: 'leader', area: 'raft', names: ['leader', 'leaders', 'leadership'] },
@@ -137,7 +137,7 @@ interface TermNames {
   readonly area: Area;
   readonly names: readonly [string, ...string[]];
   readonly zh?: readonly string[];
-  /** Also a word of plain speech: not looked for in sentences. */
+  /** Set if the term is also an everyday word, and so is not marked in sentences. */
   readonly plain?: true;
 }
 
@@ -146,7 +146,7 @@ export type Term = TermNames & { readonly id: TermId };
 
 const NAMES: ReadonlyMap<TermId, string> = new Map(TERMS.map(({ id, names }) => [id, names[0]]));
 
-/** The name under which a term is listed. */
+/** Returns the name under which a term is listed in the glossary. */
 export function nameOf(id: TermId): string {
   return NAMES.get(id) ?? id;
 }

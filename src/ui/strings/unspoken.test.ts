@@ -10,7 +10,7 @@ const sources = import.meta.glob<string>(
   },
 );
 
-/** What the code names, e.g. `map.down`, or a whole group where it looks a name up in it. */
+/** Returns the paths of the strings that the source code uses, such as `map.down`, or of a whole group if the code indexes into it. */
 function named(): ReadonlySet<string> {
   const paths = new Set<string>();
   for (const text of Object.values(sources)) {
@@ -20,7 +20,7 @@ function named(): ReadonlySet<string> {
   return paths;
 }
 
-/** Paths of leaves that are not named, nor anything above them or in them. */
+/** Returns the paths of unused strings: the code names neither them, nor a group above them, nor anything inside them. */
 function unspoken(said: unknown, path: string, spoken: ReadonlySet<string>): readonly string[] {
   if (spoken.has(path)) return [];
   if (typeof said === 'object' && said !== null) {

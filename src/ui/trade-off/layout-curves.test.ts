@@ -71,7 +71,7 @@ test.each([100, 105, 110, 120, 140])('no label lies on a flat curve in a plot of
   expect(Math.abs(y - curve.y)).toBeGreaterThan(7);
 });
 
-// The plots of a narrow window, of phones from 340 px, and of a desk.
+// The plot sizes of a narrow window, of phones from 340 px, and of a desktop.
 const PLOTS = [rect(0, 0, 235, 88), rect(0, 0, 274, 100), rect(0, 0, 324, 140), rect(0, 0, 420, 280)];
 
 test.each(DIAL_IDS)('the labels of %s keep the vertical order of their points', (dial) => {
@@ -82,7 +82,7 @@ test.each(DIAL_IDS)('the labels of %s keep the vertical order of their points', 
       const curves = { plan, answers: RECORDING.dials[dial].answers, chosen };
       const { marks, shapes } = layoutCurves(curves, id, box, 24, {} as Palette);
       const texts = shapes.filter((shape) => shape.is === 'text');
-      // A label is a figure, followed by the name of its line.
+      // A label consists of two texts: a value, followed by the name of its line.
       const figureBefore = (name: string) => texts[texts.findLastIndex(({ words }) => words === name) - 1];
       const heights = marks
         .filter(({ point, result }) => point.value === chosen.value && result?.status === 'ok')

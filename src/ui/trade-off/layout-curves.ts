@@ -21,16 +21,16 @@ import { say } from '../strings/index.ts';
 import type { Palette } from '../theme/palette.ts';
 import { placeLabels } from './place-labels.ts';
 
-/** A point in one plot. */
+/** One run's point in a trade-off plot, with its pixel position. */
 export interface PointMark extends ShownPoint, Point {
-  /** Null for one that has no place on the scale, and stands above it. */
+  /** The plotted value; null for a point that has no position on the scale, and is drawn above it. */
   readonly value: number | null;
 }
 
 const LINES = ['own', 'baseline', 'hlc'] as const;
 const ROW_PX = 17;
 
-/** One figure over the values of a setting. The chart's axis counts the values, so they are evenly spaced. */
+/** Lays out the plot of one metric over the values of a setting. The x axis uses the values' indexes, so they are evenly spaced. */
 export function layoutCurves(curves: Curves, id: PlottedId, box: Rect, titlePx: number, colours: Palette) {
   const { plan, chosen } = curves;
   const axis: TimeAxis = { box, window: { from: -0.5, to: plan.values.length - 0.5 } };
@@ -41,7 +41,7 @@ export function layoutCurves(curves: Curves, id: PlottedId, box: Rect, titlePx: 
   }));
   const rows = LINES.filter((line) => all.some(({ point, value }) => point.line === line && value === null));
   const values = all.flatMap(({ value }) => value ?? []);
-  // NaN interrupts a curve.
+  // A run without a valid result gets NaN, which leaves a gap in the curve.
   const samplesOf = (line: PointLine): Sample[] =>
     all.flatMap(({ point, result, at, value }) =>
       point.line === line ? { at, value: (result?.status === 'ok' ? value : null) ?? Number.NaN } : [],
@@ -94,12 +94,15 @@ export function colourOfLine(line: PointLine, { deep, ink3, s4 }: Palette): stri
   return { own: deep, baseline: ink3, hlc: s4 }[line];
 }
 
-/** A lower bound could stand below the finished runs, and would look like the best of them. */
+/**
+ * Returns the value to plot for a run, or null if it has none or only a lower bound. A lower bound could lie below the finished runs, and
+ * look like the best result.
+ */
 function placeOf({ result }: ShownPoint, id: PlottedId): number | null {
   return result === null || isLowerBound(id, result.status) ? null : result.figures[id];
 }
 
-/** From zero, or logarithmic beyond a factor of ten. */
+/** Returns a linear scale from zero, or a logarithmic scale if the values are positive and span more than a factor of ten. */
 function scaleFor(values: readonly number[], isCount: boolean): Scale {
   const [least, most] = [Math.min(...values), Math.max(0, ...values)];
   if (least === 0 || most <= 10 * least) {
@@ -119,7 +122,7 @@ function scaleFor(values: readonly number[], isCount: boolean): Scale {
 }
 
 function tickWords(id: PlottedId, value: number): string {
-  // Neither `50,000` nor `500 ms` would fit beside the plot.
+  // Shorten the tick labels: neither `50,000` nor `500 ms` would fit beside the plot.
   if (value >= 1_000 && FIGURES[id].unit === 'count') return `${value / 1_000}k`;
   if (value >= 100 && FIGURES[id].unit === 'ms') return `${value / 1_000} s`;
   return value > 0 && FIGURES[id].unit === 'ms'
@@ -127,7 +130,7 @@ function tickWords(id: PlottedId, value: number): string {
     : amountWords(id, value).replace(/\.0(?=\s)/, '');
 }
 
-/** Shades the difference, wherever both lines join two points. */
+/** Shades the area between two curves, in each interval where both have a line segment. */
 function between(own: readonly Sample[], other: readonly Sample[], colours: Palette): PlotLayer[] {
   return own.flatMap(({ at }) => {
     const [samples = [], base = []] = [own, other].map((line) =>
@@ -139,7 +142,7 @@ function between(own: readonly Sample[], other: readonly Sample[], colours: Pale
   });
 }
 
-/** The figures of the chosen value, each with the name of its line. */
+/** Returns the labels of the points at the setting's chosen value. Each has the metric's value and the name of its line. */
 function labelsOf(
   { plan, chosen }: Curves,
   id: PlottedId,
@@ -181,7 +184,7 @@ function labelsOf(
   });
 }
 
-/** Points along the curve from one mark to the next. */
+/** Returns sample points on the curve between two marks, which labels should avoid. */
 function traceOf(from: PointMark, to: PointMark | undefined): Point[] {
   if (to?.result?.status !== 'ok' || from.result?.status !== 'ok') return [];
   return [0.2, 0.4, 0.6, 0.8].map((share) => ({

@@ -17,12 +17,15 @@ interface Obstacles {
 }
 
 const LABEL_PX = 18;
-/** A label's possible distances from its point, in lines. */
+/** The candidate vertical offsets of a label from its point, in text lines. */
 const OFFSETS = [1, -1, 0, 2.1, -2.1, 3.2, -3.2];
-/** Costs are in pixels of distance from the point. */
+/** The penalties for a label's bad placement, each expressed as an equivalent distance from its point in pixels. */
 const COSTS = { curve: 20, dot: 80, overlap: 2_000, order: 10_000 };
 
-/** Puts labels near their points, in the points' vertical order, and clear of all else. A plot has at most three, so every combination is tried. */
+/**
+ * Places labels near their points, in the points' vertical order, avoiding dots, curves and each other. A plot has at most three labels, so
+ * every combination is tried.
+ */
 export function placeLabels<L extends Label>(
   labels: readonly L[],
   obstacles: Obstacles,
@@ -55,14 +58,17 @@ function placesOf<L extends Label>(label: L, { dots, curves }: Obstacles, area: 
   );
 }
 
-/** A low plot may have no free place, so a point that the box only grazes counts for less. */
+/**
+ * Returns a weighted count of the points that a label's box covers. A short plot may have no free place, so a point that the box only
+ * grazes counts less.
+ */
 function covered(box: Rect, points: readonly Point[]): number {
   return points
     .filter(({ x, y }) => overlaps(box, rect(x - 4, y - 4, 8, 8)))
     .reduce((sum, { y }) => sum + (Math.abs(centre(box).y - y) < LABEL_PX / 2 ? 2 : 0.3), 0);
 }
 
-/** Labels may stand level only if their points do. */
+/** Returns the penalty for two labels that overlap or are out of vertical order. They may be at the same height only if their points are. */
 function costOfPair(upper: Place<Label>, lower: Place<Label>): number {
   const leastGap = Math.min(lower.label.y - upper.label.y, LABEL_PX / 2);
   const isOutOfOrder = lower.box.y - upper.box.y < leastGap - 0.01;

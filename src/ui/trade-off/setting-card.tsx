@@ -26,7 +26,10 @@ import { say } from '../strings/index.ts';
 import type { CardPlace } from '../widgets/card-button.tsx';
 import { FloatingCard } from '../widgets/floating-card.tsx';
 
-/** Long stories go on quietly for minutes, which would only make the visitor wait. */
+/**
+ * By default, each run of a trade-off ends this long after the last command. Long stories continue uneventfully for minutes, which would
+ * only make the user wait.
+ */
 const AFTER_SCRIPT_US = 15 * US_PER_S;
 
 function requestFor(scenario: ScenarioDoc, field: Field): VaryRequest {
@@ -38,7 +41,7 @@ function requestFor(scenario: ScenarioDoc, field: Field): VaryRequest {
   return { over: [`${field.path}=${proposedValues(scenario, field).join(', ')}`], ...(isLong && { until }) };
 }
 
-/** What to vary, over which values, and which figures to plot. */
+/** The form that chooses the setting to vary, its values, and the metrics to plot. */
 export function SettingCard({
   tradeOff,
   runner,
@@ -144,7 +147,7 @@ function SaveCsv({ plan, answers }: TradeOff) {
   );
 }
 
-/** It shows the chosen field, until a click or a key begins a search. */
+/** A search box for the setting to vary. It shows the chosen setting until a click or a key starts a search. */
 function FieldSearch({
   fields,
   shown,

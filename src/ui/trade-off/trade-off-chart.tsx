@@ -37,7 +37,7 @@ const SLIDER_PX = 30;
 const TABLE_PX = 76;
 const INNER_TITLE_PX = 24;
 
-/** Two figures over the values of a setting, with the slider between them. */
+/** Two plots of metrics over the values of a setting, with a slider between them that chooses a value. */
 export function TradeOffChart({
   tradeOff,
   runner,
@@ -119,7 +119,7 @@ function Figure({ curves, runner, id, box, titlePx }: Shown & { id: PlottedId; b
           .join(' · ');
         const glyph = (result && GLYPHS[result.status]) ?? (value === null ? 'M-2 0h4' : null);
         return (
-          // The keyboard has the slider and the heads of the table.
+          // The points are not in the tab order: keyboard users have the slider and the table's headers instead.
           <button
             key={nameOfPoint(point)}
             type="button"
@@ -156,9 +156,9 @@ function Slider({ curves: { plan, chosen }, runner, box }: Shown & { box: Rect }
     const points = plan.points.filter(({ value }) => value === plan.values[step]);
     return points.find(({ line }) => line === chosen.line) ?? points[0] ?? chosen;
   };
-  // A lesson's button is gone once it has opened the curve.
+  // Take over the focus, since the lesson's button that opened this chart has been removed.
   useEffect(() => keepFocus(input.current), []);
-  // React's onChange fires during a drag. The browser's own event waits for the release.
+  // Use the native `change` event, which fires on release. React's onChange fires throughout a drag.
   useEffect(() => {
     const element = input.current;
     const onRelease = () => void runner.stage(pointAt(Number(element?.value)));
@@ -227,7 +227,10 @@ function Table({ curves, runner }: Shown) {
   );
 }
 
-/** Below the sentence: how to read the chart, how far it is, or which of its points are bad. */
+/**
+ * The note below the story's sentence: how to read the trade-off chart, how far its runs have progressed, or which of its points are
+ * unreliable.
+ */
 export function TradeOffNote({ tradeOff: { plan, answers, chosen, runner } }: { tradeOff: TradeOff }) {
   if (plan === null || chosen === null || runner === null) return null;
   const { words, warns, offer } = noteOnTradeOff({ plan, answers, chosen });

@@ -12,7 +12,7 @@ import { fitting } from './words.ts';
 
 const DOT_PX = 9;
 
-/** The followed transaction's rows in the lanes of their captures: hollow while only the prewrite has come. */
+/** Draws the followed transaction's rows as dots in their captures' lanes. A dot is hollow while only the prewrite has arrived. */
 export function CarriedRows(props: RowProps & { txns: TxnScene }) {
   const { layout, frame, txns } = props;
   const life = txns.lives.find((each) => isTxn(each, txns.followed));
@@ -44,7 +44,7 @@ export function CarriedRows(props: RowProps & { txns: TxnScene }) {
   });
 }
 
-/** The longest words that fit: between two rows if they can, or else beside them. */
+/** Returns the longest of `choices` that fits in a lane, with its box: between two rows' dots if possible, or else beside the dots. */
 function noteAmong(
   rows: TxnScene['carried'],
   [from, to]: readonly [number, number],

@@ -11,7 +11,10 @@ import { inkOf } from './padlock.ts';
 import type { Rect } from '../base/geometry.ts';
 import { widthOf } from '../base/pen.ts';
 
-/** Shades the time for which prewritten locks held the tide, and marks the followed transaction's dot. */
+/**
+ * Adds to the charts a shaded band for each period in which prewritten locks held the resolved ts back, and a dot for the followed
+ * transaction.
+ */
 export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: readonly Plot[]): Plot[] {
   const { txns, colours, now, layout } = context;
   if (txns === undefined) return [...plots];
@@ -20,7 +23,7 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
     const colour = inkOf(colourOfTxn(life.name, txns.names), colours);
     return to - from >= LONG_HOLD_US && to > axis.window.from ? [{ life, from, to, colour }] : [];
   });
-  // A dead client leaves several at once, and their shades would add up.
+  // Skip overlapping holds of unnamed transactions: a dead client leaves several at once, and their shading would add up.
   const apart = holds.filter(
     ({ life, from }, i) => life.name !== null || holds.slice(0, i).every(({ to }) => to <= from),
   );
@@ -32,7 +35,7 @@ export function withTxnLayers(context: PaintContext, axis: TimeAxis, plots: read
     opacity: 0.11,
   }));
   const ofNamed = bands.filter((_, i) => apart[i]?.life.name !== null);
-  // The words stand at the foot of the latency plot, or without a name where the lag leaves room.
+  // The last hold's label goes at the bottom of the latency plot or, for an unnamed transaction, at the top of the lag plot.
   const last = apart.at(-1);
   const noteIn = (box: Rect, words: string, y: number) => {
     const x = xOf(axis, last?.to ?? 0) - 4;

@@ -2,7 +2,7 @@ import { say } from '../strings/index.ts';
 import type { LockMark } from './layout-locks.ts';
 import { BODY, SHACKLE } from './padlock.ts';
 
-/** A padlock: hollow if pessimistic, solid if prewritten, ringed if primary, and struck out if lost. */
+/** The padlock icon of a lock: hollow if pessimistic, solid if prewritten, ringed if primary, and struck out if lost. */
 export function Glyph({ kind, isPrimary }: { kind: LockMark['row']['kind']; isPrimary: boolean }) {
   return (
     <svg className="txn-glyph" viewBox="-12 -12 24 24" aria-hidden="true">

@@ -11,28 +11,28 @@ import { say } from '../strings/index.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
 import { rowName, widthOfWords } from './words.ts';
 
-/** A crash can lose thousands. */
+/** The most lost locks that are drawn for a transaction. A crash can lose thousands. */
 const LOST_MAX = 4;
 
 type Extent = readonly [from: number, to: number];
 
-/** One lock, or a bar of many, on one replica. */
+/** The drawn mark for a transaction's locks on one replica: a padlock for a single lock, or a bar for many. */
 export interface LockMark {
   readonly txn: DrawnTxn;
   readonly row: Omit<LockRow, 'kind'> & { readonly kind: LockRow['kind'] | 'lost' };
   readonly isOnLeader: boolean;
   readonly y: number;
   readonly radius: number;
-  /** The middle of its padlock. A bar has one only at the primary. */
+  /** The x of the padlock's centre; null for a bar of locks that does not include the primary. */
   readonly x: number | null;
   readonly isPrimary: boolean;
   readonly bar: Extent | null;
   readonly label: { readonly words: string; readonly x: number; readonly w: number } | null;
-  /** All that it covers of its cell. */
+  /** The horizontal range that the mark and its label cover in the replica's cell. */
   readonly extent: Extent;
 }
 
-/** Where a key lies in its Region's cells, `inset` away from their ends. */
+/** Returns a key's x within its Region's cells, at least `inset` pixels from their ends. */
 export function xInColumn(key: string, column: Column, axis: KeyAxis, inset: number): number {
   const { x, w } = cellsOf(column);
   const margin = Math.min(inset, w / 2);
@@ -75,12 +75,12 @@ export function layoutLocks(
       ];
     }),
   );
-  // One after the other, since each label takes room from the next.
+  // Place the labels one at a time, since each takes space that the next cannot use.
   for (const [i, mark] of marks.entries()) marks[i] = withLabel(mark, marks, layout, axis);
   return marks;
 }
 
-/** Where the lock of `key` is on its leader; null while that has none. */
+/** Returns the position of `holder`'s lock on `key` in the Region leader's cell; null if the leader has no such lock. */
 export function pointOfLock(
   key: string,
   holder: DrawnTxn,
@@ -101,7 +101,7 @@ function covers({ firstKey, lastKey }: LockMark['row'], key: string): boolean {
   return encodeRawKey(firstKey) <= encoded && encoded <= encodeRawKey(lastKey);
 }
 
-/** What an open transaction believes that it still has. */
+/** Returns the locks that an open transaction believes it holds, but that a store has lost. */
 function lostRowsOf({ life, open, locks, startTs }: DrawnTxn, frame: Frame): LockMark['row'][] {
   const lost =
     open === undefined ? [] : (life?.lost ?? []).filter(({ at }) => at <= frame.at).slice(0, LOST_MAX);
@@ -122,7 +122,7 @@ function lostRowsOf({ life, open, locks, startTs }: DrawnTxn, frame: Frame): Loc
   });
 }
 
-/** Names the row of a single lock on a leader, on whichever side has room. */
+/** Adds the row's name as a label to a single lock that is on a leader or lost, on whichever side has room. */
 function withLabel(mark: LockMark, all: readonly LockMark[], { unit }: StageLayout, axis: KeyAxis): LockMark {
   const {
     row,

@@ -10,18 +10,21 @@ import type { LockMark } from './layout-locks.ts';
 import { stateWords, widthOfWords } from './words.ts';
 
 const GAP_PX = 6;
-/** Pills that would overlap by less than this push each other aside. */
+/**
+ * A transaction's label (pill) is widened over its locks only if it would overlap its neighbours by less than this. It then pushes them
+ * aside.
+ */
 const OVERLAP_PX = 40;
 
 export interface TxnPill {
   readonly txn: DrawnTxn;
   readonly box: Rect;
   readonly words: string;
-  /** With its state, even where the pill has room only for its name. */
+  /** The transaction's name and state for screen readers, even if the visible label has room only for the name. */
   readonly spoken: string;
 }
 
-/** Each transaction's pill in the client's row, as near to its locks as the others allow. */
+/** Places each transaction's label (pill) in the client's row, as near to its locks as the other labels allow. */
 export function layoutPills(
   drawn: readonly DrawnTxn[],
   marks: readonly LockMark[],
@@ -42,7 +45,7 @@ export function layoutPills(
   const needed = () => pills.reduce((sum, pill) => sum + widthOf(pill) + GAP_PX, -GAP_PX);
   for (const pill of pills.toSorted((a, b) => b.txn.colour - a.txn.colour))
     if (needed() > client.w) pill.words = titleOfDrawn(pill.txn);
-  // Where it gets in no other's way, a pill reaches over all its locks.
+  // Widen a transaction's label to span all its locks, if that does not crowd another label.
   for (const pill of pills) {
     const isClear = pills.every(
       (other) =>

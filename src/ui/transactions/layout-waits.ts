@@ -14,16 +14,16 @@ export interface WaitArrow {
   readonly isDeadlock: boolean;
   readonly path: string;
   readonly tip: Point;
-  /** In degrees. */
+  /** The direction of the arrowhead, in degrees. */
   readonly angle: number;
   readonly words: string;
-  /** Where the words stand; null if they have no room. */
+  /** The box of the arrow's label; null if the label has no room. */
   readonly label: Rect | null;
 }
 
 type Stage = Pick<RowProps, 'axis' | 'layout'>;
 
-/** An arrow for each transaction that waits. A label that would cover a padlock or another label is left out. */
+/** Returns an arrow for each transaction that waits for a lock. A label that would cover a padlock or another label is left out. */
 export function layoutWaits(
   pills: readonly TxnPill[],
   drawn: readonly DrawnTxn[],
@@ -43,7 +43,10 @@ export function layoutWaits(
   return placed;
 }
 
-/** From the waiter's own lock, or else its pill, to the lock that it wants. Every arrow bends to its left, so a cycle is a ring. */
+/**
+ * Returns the arrow from a waiting transaction's own lock, or else its label, to the lock that it wants. Every arrow bends to its left, so
+ * a deadlock forms a ring.
+ */
 function arrowOf(
   { txn, box }: TxnPill,
   drawn: readonly DrawnTxn[],

@@ -7,7 +7,7 @@ import { say } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
 import { pictureOf } from '../subjects/picture.ts';
 
-/** Each account's balance below its key, and their sum. */
+/** Shows each bank account's balance below its key's position, and the sum of the balances. */
 export function Ledger({
   box,
   frame,

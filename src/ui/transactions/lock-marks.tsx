@@ -14,10 +14,10 @@ import { layoutWaits } from './layout-waits.ts';
 import type { WaitArrow } from './layout-waits.ts';
 import { prewrittenIn, rowName } from './words.ts';
 
-/** A transaction with more locks has a thread only to its primary. */
+/** A transaction with more locks than this gets a connecting line only to its primary lock. */
 const THREADS_MAX = 4;
 
-/** Locks in their cells, their owners in the client's row, and an arrow for each wait. */
+/** Draws the locks in their replicas' cells, a label for each transaction in the client's row, and an arrow for each lock wait. */
 export function LockMarks({ txns: { drawn }, ...props }: RowProps & { txns: TxnScene }) {
   const { layout, axis, frame, state, lit } = props;
   if (drawn.length === 0 || layout.bands.length === 0) return null;
@@ -109,7 +109,7 @@ function Lock({ mark: { txn, row, x, y, radius, bar, label, isPrimary, isOnLeade
   );
 }
 
-/** From a pill down to each of its padlocks on a leader. They run straight from `bendY` on. */
+/** Returns the SVG path of the lines from a transaction's label down to its locks on leaders. The lines are vertical below `bendY`. */
 function threadsOf({ txn, box }: TxnPill, marks: readonly LockMark[], bendY: number): string {
   const own = marks.filter((mark) => mark.txn === txn && mark.isOnLeader);
   return own

@@ -20,7 +20,7 @@ interface Tide {
   readonly yOf: (us: number) => number;
   readonly checkpointY: number | null;
   readonly radius: number;
-  /** Where something has been drawn, so that words keep clear of it. */
+  /** The areas already drawn on, which labels must avoid. */
   readonly taken: Rect[];
 }
 
@@ -29,7 +29,10 @@ interface Lying extends Point {
   readonly water: Water;
 }
 
-/** Prewritten locks lie at their start ts, or on the tide if that is higher, with their owner's name. */
+/**
+ * Paints prewritten locks and their transactions' names on the resolved-ts view (tide). A lock is drawn at its start ts, or at the resolved
+ * ts if that is newer.
+ */
 export function paintHeld(
   context: PaintContext,
   box: Rect,
@@ -97,7 +100,7 @@ function paintLocks(
   }
 }
 
-/** Writes the first choice that is free at one of the places, on a ground of its own. */
+/** Draws the first of `choices` that fits at a free place, and reserves its area. Returns false if none fits. */
 function writeFree(
   context: PaintContext,
   tide: Tide,
@@ -125,7 +128,7 @@ function writeFree(
   return false;
 }
 
-/** Above a Region that is late: for how long, and by whose locks. */
+/** Labels a Region whose resolved ts is held back: for how long, and by which transaction's locks. */
 function nameHold(context: PaintContext, txn: DrawnTxn, { row, water, x, y }: Lying, tide: Tide): void {
   const own = txn.leaderLocks.filter(({ region, kind }) => region === row.region && kind === 'prewritten');
   if (own[0] !== row) return;
@@ -187,7 +190,7 @@ function nameOwner(context: PaintContext, txn: DrawnTxn, locks: readonly Lying[]
   ]);
 }
 
-/** A named transaction's pessimistic lock is older than the tide above it. */
+/** Adds a note if the resolved ts has passed a named transaction's pessimistic lock, which does not hold it back. */
 function namePassed(
   context: PaintContext,
   { name, startTs, leaderLocks: [lock] }: DrawnTxn,
@@ -199,7 +202,7 @@ function namePassed(
   const lettering = { colour: context.colours.ink, weight: 500, align: 'center' } as const;
   const lines = say.txn.tide.passed(say.txn.quoted(name));
   const w = Math.max(...lines.map((line) => widthOf(context, line, lettering)));
-  // The words keep clear of the checkpoint's line, and of the writes above it where they can.
+  // Place the note clear of the checkpoint's line and, if possible, of the writes above that line.
   const surfaceY = tide.yOf(water.ageUs);
   const lineY = Math.max(surfaceY, tide.checkpointY ?? 0);
   const y = tide.box.y + tide.box.h - lineY >= 50 ? lineY + 24 : (surfaceY + lineY) / 2 - 6;

@@ -1,4 +1,4 @@
-/** What the stage fetches for a run with transactions. */
+/** The entry point of the code that the stage loads lazily for a run with transactions. */
 export { withTxnLayers } from './chart-layers.ts';
 export { paintHeld } from './paint-held.ts';
 export { txnSceneOf } from './scene.ts';

@@ -4,19 +4,19 @@ import type { OpenTxn, TxnPhase } from '../../model/txn.ts';
 import { say } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
 
-/** More would not fit, so the oldest are put together. */
+/** The most finished steps that a transaction's strip has room for. Beyond that, the oldest steps are merged into one. */
 const STEPS_MAX = 6;
 
 type Kind = TxnStepKind | 'one-phase' | 'commit' | 'tide' | 'sink';
 
-/** A step as the strip shows it. */
+/** One step of a transaction, as the strip of steps shows it. */
 export interface Segment {
   readonly is: Kind;
   readonly name: string;
   readonly where: string;
-  /** Null while it is still to come. */
+  /** When the step began; null if it has not begun yet. */
   readonly from: SimTime | null;
-  /** Null until it has ended. */
+  /** When the step ended; null if it has not ended yet. */
   readonly to: SimTime | null;
 }
 
@@ -41,7 +41,10 @@ function segment(is: Kind, from: SimTime | null, to: SimTime | null): Segment {
   return { is, name, where, from, to };
 }
 
-/** What the application waits for: the steps so far, the one under way, and the prewrite if that is still to come. */
+/**
+ * Returns the steps of a transaction that the application waits for: those finished, the current one, and the prewrite if it is still to
+ * come.
+ */
 export function segmentsBefore(life: TxnLife, open: OpenTxn | undefined): Segment[] {
   const { steps, end, waits } = life;
   const done = steps.map((step) => ofStep(step, life));
@@ -76,7 +79,10 @@ function ofStep({ is, from, to, locked }: TxnStep, { end }: TxnLife): Segment {
     : { ...plain, name: words.lock(rows), where: words.kept[locked.kept] };
 }
 
-/** What follows the commit, while the application goes on. */
+/**
+ * Returns the steps after a commit, for which the application does not wait: committing the remaining locks, the resolved ts passing, and
+ * the sink's write.
+ */
 export function segmentsAfter(
   { end, hold, passedAt, copies, rows }: TxnLife,
   changefeeds: number,

@@ -10,7 +10,7 @@ import { segmentsAfter, segmentsBefore } from './segments.ts';
 import type { Segment } from './segments.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 
-/** Its mode and its timestamps. */
+/** Shows a transaction's mode, commit protocol, start ts and commit ts. */
 export function Facts({ life: { mode, end, startTs, commitTs } }: { life: TxnLife }) {
   const words = say.txn;
   const protocol = end?.is === 'committed' ? end.protocol : null;
@@ -29,7 +29,7 @@ export function Facts({ life: { mode, end, startTs, commitTs } }: { life: TxnLif
   );
 }
 
-/** One transaction from its start ts to the sink. Each step that has begun is a button that seeks. */
+/** Shows the steps of one transaction, from its start ts to the sink. Each step that has begun is a button that seeks to it. */
 export function StepsStrip({
   life,
   frame,
@@ -114,7 +114,7 @@ function Segments({ segments, now }: { segments: readonly Segment[]; now: SimTim
   );
 }
 
-/** For each database, a tile for each of its transactions that carried some of the rows. */
+/** For each target database, shows a tile for each downstream transaction that carried some of this transaction's rows. */
 export function Pieces({ life: { copies, rows }, frame }: Pick<RowProps, 'frame'> & { life: TxnLife }) {
   return databasesOf(frame, rows).map(({ changefeed, process }) => {
     const pieces: TxnCopy['pieces'] = copies.find((copy) => copy.changefeed === changefeed)?.pieces ?? [];

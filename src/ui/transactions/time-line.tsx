@@ -23,11 +23,11 @@ interface Phase {
   readonly is: 'locks' | 'wait' | 'hold' | 'delivery';
   readonly from: SimTime;
   readonly to: SimTime;
-  /** From the longest to the shortest. */
+  /** Alternative labels for the phase, from the longest to the shortest. */
   readonly words: readonly string[];
 }
 
-/** The named transactions to scale: when each had pessimistic locks, waited, held the tide, and reached the sink. */
+/** A timeline of the named transactions: when each held pessimistic locks, waited, held the resolved ts back, and reached the sink. */
 export function TimeLine({ box, txns, ...props }: RowProps & { box: Rect; txns: TxnScene }) {
   const {
     layout,
@@ -138,7 +138,7 @@ function phasesOf(life: TxnLife, all: readonly TxnLife[], now: SimTime): Phase[]
   return phases.filter(({ from }) => from <= now);
 }
 
-/** How it ended, from the longest to the shortest; empty while it is open. */
+/** Returns alternative labels for how a transaction ended, from the longest to the shortest; empty while it is open. */
 function endWords({ end }: TxnLife): string[] {
   if (end === null) return [];
   const sign = { committed: '✓', aborted: '✕', unknown: '?' }[end.is];
@@ -149,7 +149,10 @@ function endWords({ end }: TxnLife): string[] {
   return [...[...error, say.txn.strip.ends[end.is]].map((words) => `${sign} ${words}`), sign];
 }
 
-/** Waits and losses are drawn over the bar of the locks, so its words must end before them. */
+/**
+ * Returns the time by which a phase's label must end. Waits and lost locks are drawn over the locking phase's bar, and would cover the
+ * label.
+ */
 function clearUntil({ is, from, to }: Phase, { waits, lost }: TxnLife): SimTime {
   const covers = [
     ...waits

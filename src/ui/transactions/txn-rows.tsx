@@ -19,12 +19,12 @@ import { TimeLine } from './time-line.tsx';
 import { sentenceCase } from '../strings/format.ts';
 import './transactions.css';
 
-/** The short legend: at the foot of the strip on a phone, and below the chart in a low window. */
+/** The height of the short lock legend, which is at the bottom of the strip on a phone, and below the chart in a short window. */
 const LEGEND_PX = 20;
 
 type Props = RowProps & { readonly txns: TxnScene };
 
-/** All that the stage shows of transactions, but for what is painted on the tide and the chart. */
+/** Renders everything that the stage shows about transactions, except what is painted on the resolved-ts view (tide) and the chart. */
 export function TxnRows({ txns, ...rows }: RowProps) {
   if (txns === undefined || !rows.layout.hasPresent) return null;
   const props = { ...rows, txns };
@@ -46,7 +46,7 @@ export function TxnRows({ txns, ...rows }: RowProps) {
   );
 }
 
-/** Null where no lock is or will be drawn. */
+/** Returns the legend of the lock icons, or null if no lock is or will be drawn. */
 export function legendFor({ layout, txns }: Scene) {
   return layout.hasLocks || txns?.drawn.length !== 0 ? <LockLegend /> : null;
 }
@@ -117,7 +117,10 @@ function Followed({ id, ...props }: Props & { id: string }) {
   );
 }
 
-/** What a click on a dot of the chart is for the mouse. It shows itself when it has the focus. */
+/**
+ * A button that follows the latest committed transaction: the keyboard's alternative to clicking a dot in the chart. It is visible only
+ * while focused.
+ */
 function FollowLatest({ state: { journal }, layout: { latency } }: Props) {
   const { controller } = usePage();
   const latest = journal?.writes.findLast(({ op, outcome }) => op === 'txn' && outcome === 'acked');

@@ -8,7 +8,7 @@ import { say } from '../strings/index.ts';
 import { accountNumber } from '../subjects/accounts.ts';
 import type { DrawnTxn } from '../subjects/transactions.ts';
 
-/** Up to this many rows, a commit is over before a count could be read. */
+/** A transaction with at most this many rows shows no progress count, since its commit is over before a count could be read. */
 const FEW_ROWS = 8;
 
 export function rowName(key: string): string {
@@ -21,17 +21,17 @@ export function prewrittenIn(locks: readonly LockRow[]): number {
   return locks.reduce((sum, { kind, count }) => sum + (kind === 'prewritten' ? count : 0), 0);
 }
 
-/** The width of bold words of the size `--txn-words`, with a little air on both sides. */
+/** Returns the width of bold text at the font size `--txn-words`, plus a little padding on both sides. */
 export function widthOfWords(words: string, unit: number): number {
   return textWidth(words, labelFont(12.5, unit, 600)) + 4;
 }
 
-/** The first of `choices` that fits; '' if none does. */
+/** Returns the first of the texts in `choices` that fits in `room` pixels; '' if none does. */
 export function fitting(choices: readonly string[], room: number, unit: number): string {
   return choices.find((words) => widthOfWords(words, unit) <= room) ?? '';
 }
 
-/** What a transaction is doing, for its pill. */
+/** Describes what a transaction is doing now, for its label (pill) in the client's row. */
 export function stateWords({ open, life, wait, leaderLocks }: DrawnTxn, now: SimTime): string {
   const words = say.txn.state;
   if (wait !== undefined) return wait.isDeadlock ? words.deadlock : words.waits(rowName(wait.key));

@@ -8,7 +8,7 @@ import { wordsNow } from './words.ts';
 
 type Names = Pick<Frame, 'azs' | 'tables'>;
 
-/** The longest cause, and the failure that it follows from, if that is another one. */
+/** Returns the sentence that explains a lag: its longest cause and, if that is not itself a failure, the longest failure too. */
 export function lagSentence({ of, id, at, us, rows }: LagWaterfall, names: Names): string {
   const { lag, hindered } = wordsNow();
   const longest = rows
@@ -26,11 +26,11 @@ export function lagSentence({ of, id, at, us, rows }: LagWaterfall, names: Names
 export function lagRowName({ cause }: LagRow, names: Names): string {
   if (cause === null) return wordsNow().lag.kinds.usual;
   const words = tellOnStage(cause.says, names);
-  // An id such as `pd-1` keeps its spelling.
+  // Capitalize the text, unless it begins with an id such as `pd-1`, or may begin with a view's name.
   return /^[a-z]+ /.test(words) && !cause.says[0].startsWith('cause.view') ? sentenceCase(words) : words;
 }
 
-/** What waits for the cause, innermost last. */
+/** Returns the note beside a row of the lag's breakdown: the innermost thing that waits for the row's cause. */
 export function lagRowReason({ cause }: LagRow, { of }: LagWaterfall, names: Names): string {
   const { lag } = wordsNow();
   if (cause === null) return lag.usually[of];

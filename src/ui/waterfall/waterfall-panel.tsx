@@ -13,7 +13,7 @@ import { lagRowName, lagRowReason, lagSentence } from './lag-words.ts';
 import { rowName, rowReason, sentenceOf, totalsOf, wordsNow } from './words.ts';
 import './waterfall.css';
 
-/** Why the selected write took as long as it did, or the selected lag was as large as it was. */
+/** The inspector panel that breaks down the selected write's latency, or the selected lag, into a waterfall of steps and causes. */
 export function WaterfallPanel() {
   const { waterfall, frame, isLag } = useUi((state) => ({
     waterfall: state.waterfall,
@@ -129,10 +129,10 @@ function Panel({ sentence, children }: { sentence: string; children?: ReactNode 
 
 interface RowProps {
   readonly bars: readonly (Stretch & { readonly is: string })[];
-  /** The time that the track stands for. */
+  /** The time range that the full width of the row's track represents. */
   readonly whole: Stretch;
   readonly reason: string;
-  /** Its name. */
+  /** The row's label. */
   readonly children: ReactNode;
 }
 
@@ -140,7 +140,7 @@ function Row({ bars, whole, reason, children }: RowProps) {
   const { controller } = usePage();
   const now = useUi((state) => state.shownAt);
   const share = (us: number) => `${(100 * us) / (whole.to - whole.from)}%`;
-  // A changefeed can start from before the run.
+  // Clamp the seek target to 0, since a changefeed's start ts can lie before the run began.
   const at = Math.max(0, bars[0]?.from ?? whole.to);
   return (
     <li>
@@ -169,7 +169,7 @@ function Row({ bars, whole, reason, children }: RowProps) {
   );
 }
 
-/** The key to a colour, with its time. */
+/** A legend entry: a colour, the kind of wait that it represents, and that kind's total time. */
 function Total({ is, name, us }: { is: string; name: string; us: number }) {
   return (
     <span>

@@ -8,7 +8,7 @@ import { waterfall as inEnglish } from '../strings/en/waterfall.ts';
 import { brief } from '../strings/format.ts';
 import { tell, lateWords } from '../strings/index.ts';
 
-/** An obstacle or an error that cost less than this share of the latency is not the answer. */
+/** An obstacle or an error is named as the reason for a write's latency only if it took at least this share of the latency. */
 const TELLING_SHARE = 1 / 4;
 const WHOLE_SHARE = 0.95;
 
@@ -28,12 +28,15 @@ export function sentenceOf(write: Waterfall, names: Names): string {
   );
 }
 
-/** What was in its way, else why it failed, else its costliest error, else its longest wait. */
+/**
+ * Returns the main reason for a write's latency: an obstacle, else the error that failed the write, else its costliest error, else its
+ * longest wait.
+ */
 function reasonOf(write: Waterfall, names: Names): string | null {
   const { obstacle, error, rows } = write;
   const words = wordsNow();
   const us = write.to - write.at;
-  // The moment for which such a write met its obstacle would read as the length of the outage.
+  // For a write that fails at once, omit how long it met the obstacle: that short time would be misread as the length of the outage.
   const failsAtOnce = error !== null && us < WAITS_US;
   if (obstacle !== null && obstacle.us >= TELLING_SHARE * us)
     return words.hindered(
@@ -50,7 +53,10 @@ function reasonOf(write: Waterfall, names: Names): string | null {
   return wait === undefined ? null : words.spent(formatDuration(wait.us), words.waits[wait.is].spent);
 }
 
-/** A slow disk is on a write's path from the start, but does not explain a step that took no time. */
+/**
+ * Describes a step's obstacle, or returns '' if the obstacle neither failed the step nor took a notable time. A slow disk, for example,
+ * does not explain a step that took no time.
+ */
 export function rowReason({ obstacle, error }: WaterfallRow, { at, to }: Waterfall, names: Names): string {
   if (obstacle === null) return '';
   return error !== null || obstacle.us > (1 - WHOLE_SHARE) * (to - at)
@@ -65,7 +71,7 @@ export function rowName({ phase, error, bars }: WaterfallRow): string {
   return phase === null ? words.steps[bars[0]?.is ?? 'request'] : words.phases[phase];
 }
 
-/** The time of each kind of wait that occurred. */
+/** Returns the total time of each kind of wait that occurred in a write. */
 export function totalsOf({ rows }: Waterfall) {
   const bars = rows.flatMap((row) => row.bars);
   return WAITS.map((is) => ({ is, us: durationOf(bars.filter((bar) => bar.is === is)) })).filter(

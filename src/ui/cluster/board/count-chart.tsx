@@ -16,30 +16,30 @@ import type { Palette } from '../../theme/palette.ts';
 import { useSize } from '../../widgets/layer.tsx';
 import type { Curve } from './imported-curves.ts';
 
-/** `imported.css` has the same figure. */
+/** The height of the time axis in pixels. `imported.css` repeats this value. */
 const AXIS_H = 20;
-/** The room that the words of a mark need left of it. */
+/** The width in pixels that a time mark's label needs to fit left of the mark. */
 const MARK_WORDS_PX = 170;
 
 interface Props {
   readonly title: string;
   readonly tone: 'water' | 'accent';
   readonly curve: Curve;
-  /** What the count is a part of. */
+  /** The total, shown after the count as "of N". */
   readonly of: number;
-  /** The count at the top edge, and the one that gets a dashed line. */
+  /** `top` is the count at the chart's top edge. `goal` is the count that gets a dashed line. */
   readonly top: number;
   readonly goal?: number;
   readonly note?: string;
   readonly end: SimTime;
-  /** With it the axis is the operator's clock instead of the run’s. */
+  /** Seconds in the real cluster per second of the run. If set, the time axis shows the real cluster's time. */
   readonly speedup?: number | null;
   readonly mark?: { readonly at: SimTime; readonly words: string } | null;
-  /** Nothing has happened, and another chart can use the room. */
+  /** True if the count has stayed at zero, so the chart shrinks and leaves its room to another chart. */
   readonly isFlat?: boolean;
 }
 
-/** A count over time under its present figure. A click or a drag seeks. */
+/** A chart of a count over time, headed by the current value. A click or a drag seeks. */
 export function CountChart(props: Props) {
   const { title, tone, curve, of, top, note = '', end, speedup = null, isFlat } = props;
   const { controller } = usePage();
@@ -108,7 +108,7 @@ function layersOf(props: Props, axis: TimeAxis, colours: Palette): PlotLayer[] {
   ];
 }
 
-/** Dashed: the count that is planned, and the time that it takes at least. */
+/** Returns the dashed lines of the plan: a level at the planned count, and a mark at the least time that the plan takes. */
 function planLayers({ goal, mark = null, top, end }: Props, axis: TimeAxis, colours: Palette): PlotLayer[] {
   const dashed = { colour: colours.ink2, width: 1.2, dashes: [4, 4], data: { 'data-part': 'plan' } };
   const level: PlotLayer[] = goal === undefined ? [] : [{ is: 'level', value: goal, ...dashed }];

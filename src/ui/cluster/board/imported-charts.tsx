@@ -13,10 +13,10 @@ import { countOf, plannedOf, realRegionName } from '../../subjects/imported.ts';
 import { CountChart } from './count-chart.tsx';
 import { useImported } from './use-imported.ts';
 
-/** So many stopped Regions are listed before a click asks for all. */
+/** This many unavailable Regions are listed, until a click shows them all. */
 const LISTED = 24;
 
-/** The progress of the change and the Regions that stand still, on one time axis. */
+/** Charts of the planned change's progress and of the number of unavailable Regions, over the same time range. */
 export function ImportedCharts() {
   const shown = useImported();
   const { points, at, newest } = useUi((state) => ({
@@ -40,7 +40,8 @@ export function ImportedCharts() {
           title={titleOf(scenario)}
           tone="water"
           curve={done}
-          // Balancing picks Regions at random, and may move more than the plan did. The goal stays the plan's.
+          // Balancing picks Regions at random and may move more replicas than planned, so the total can grow. The goal line stays as
+          // planned.
           of={Math.max(planned, counts.done)}
           top={Math.max(planned, ...done.map(({ value }) => value))}
           goal={planned}
@@ -85,7 +86,10 @@ function peakWords(peak: number, now: number): string {
   return peak > now ? say.board.peak(peak) : '';
 }
 
-/** By their real ids, those without a majority first. A click shows one in the inspector, and marks its stores. */
+/**
+ * Lists the unavailable Regions by their real ids, those without a majority first. A click shows a Region in the inspector and marks its
+ * stores.
+ */
 function StoppedRegions({
   scenario,
   stopped,

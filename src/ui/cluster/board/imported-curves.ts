@@ -5,14 +5,14 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import type { Sample } from '../../chart/chart.ts';
 import { countOf } from '../../subjects/imported.ts';
 
-/** Each value holds from its moment until the next. The last one is the present. */
+/** A step function of time: each value holds until the next sample. The last sample is the current value. */
 export type Curve = readonly Sample[];
 
 const SPAN_MIN_US = 5 * US_PER_S;
-/** The axis grows in jumps of this factor, so that a curve stands still while it is drawn. */
+/** The time axis grows in jumps of this factor, so that a growing curve is not rescaled on every frame. */
 const GROWTH = 1.5;
 
-/** The two counts up to `now`, and a time axis that has room for the plan and for all that has been computed. */
+/** Returns the curves of unavailable Regions and of finished work up to `now`, and an axis end that fits the plan and all computed time. */
 export function curvesAt(
   scenario: ScenarioDoc,
   counts: ImportedCounts,

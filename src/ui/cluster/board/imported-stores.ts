@@ -7,11 +7,11 @@ import { upstreamStores } from '../../subjects/imported.ts';
 
 export interface StoreBar {
   readonly row: StoreRow;
-  /** Null: the real cluster does not have it yet. */
+  /** The store's id in the real cluster; null for a new store that the real cluster does not have yet. */
   readonly realId: number | null;
-  /** `gone`: PD has emptied and removed it. */
+  /** The store's membership in the cluster. `gone` means that PD has emptied and removed the store. */
   readonly is: 'stays' | 'leaving' | 'gone' | 'new';
-  /** Real replicas at the start and now, and how many of them lead. */
+  /** `began` and `replicas` count the store's real replicas at the start and now. `leaders` counts its leaders now. */
   readonly began: number;
   readonly replicas: number;
   readonly leaders: number;
@@ -19,11 +19,11 @@ export interface StoreBar {
 
 export interface StoresPicture {
   readonly zones: readonly { readonly zone: ZoneRow; readonly bars: readonly StoreBar[] }[];
-  /** The replicas of a bar of full length. */
+  /** The number of replicas that a bar of full length represents. */
   readonly scale: number;
 }
 
-/** A bar for each store of an imported cluster, zone by zone. */
+/** Returns a bar for each store of an imported cluster, grouped by zone. */
 export function storesAt(scenario: ScenarioDoc, frame: Frame, counts: ImportedCounts): StoresPicture {
   const start = storesAtStart(scenario);
   const bars = upstreamStores(frame).map((row): StoreBar => {
@@ -36,7 +36,7 @@ export function storesAt(scenario: ScenarioDoc, frame: Frame, counts: ImportedCo
     zone,
     bars: bars.filter(({ row }) => row.az === zone.id),
   }));
-  // Room for what the others will take over, so that bars grow and the scale seldom changes.
+  // The scale leaves room for the replicas that the remaining stores will take over, so that it seldom changes while bars grow.
   const sum = (of: readonly StoreBar[]) => of.reduce((all, { began }) => all + began, 0);
   const shares = zones.map(
     (each) =>

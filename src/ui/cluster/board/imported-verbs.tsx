@@ -15,7 +15,7 @@ type Verb = readonly [action: Action & { do: keyof Strings['offers']['labels'] }
 
 const PROCESS_VERBS = { up: 'kill', down: 'restart', paused: 'resume' } as const;
 
-/** What an operator tries on a real cluster, in place of the four verbs: on the selected store, and on its zone. */
+/** The action buttons for an imported cluster, which replace the story view's four verbs. They act on the selected store and on its zone. */
 export function ImportedVerbs() {
   const page = usePage();
   const { controller } = page;
@@ -24,7 +24,7 @@ export function ImportedVerbs() {
   if (shown === null) return <div />;
   const { scenario, frame } = shown;
   const stores = upstreamStores(frame).filter(({ service }) => service !== 'Tombstone');
-  // Without a selection the choice follows from the document, so that a verb and its opposite meet the same store.
+  // Without a selection, the target store depends only on the document, so that an action and its opposite hit the same store.
   const store =
     stores.find(({ id }) => id === storeOf(selection)) ??
     stores.find(({ az: zone }) => refTo.zone(zone) === selection) ??

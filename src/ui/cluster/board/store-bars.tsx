@@ -15,13 +15,16 @@ import { moveFocus } from '../../stage/spot.tsx';
 import { useSize } from '../../widgets/layer.tsx';
 import { useImported } from './use-imported.ts';
 
-/** In pixels: a row that a finger finds, what a zone needs besides its rows, and the narrowest bar with a name beside it or in it. */
+/**
+ * Sizes in pixels: the lowest row that is easy to tap, a zone's height besides its rows, and the narrowest bar with its name beside it or
+ * inside it.
+ */
 const ROW_MIN = 25;
 const ZONE_EXTRA = 32;
 const WIDE_MIN = 330;
 const TILE_MIN = 84;
 
-/** A bar for each store's replicas, with a mark where it began. With many stores, names and figures move into the bars. */
+/** A bar for each store's replica count, with a mark at the initial count. With many stores, names and numbers move into the bars. */
 export function StoreBars() {
   const area = useRef<HTMLDivElement>(null);
   const { w, h } = useSize(area);
@@ -39,7 +42,7 @@ export function StoreBars() {
   let columns = 1;
   while (columns < most && heightOf(columns) > h) columns++;
   const holders = frame.regions.find(({ id }) => id === regionOf(selection))?.stores ?? [];
-  // As on the stage: a click selects, and a second one opens everything that can be done.
+  // As on the stage, the first click selects a store or zone, and a second click opens its menu of actions.
   const choose = (target: EntityRef, { currentTarget }: MouseEvent) => {
     const { left, bottom } = currentTarget.getBoundingClientRect();
     const at = { bubbles: true, clientX: left + 40, clientY: bottom };
@@ -108,7 +111,7 @@ function Bar({
   scenario: ScenarioDoc;
   scale: number;
   selection: EntityRef | null;
-  /** It has a replica of the selected Region. */
+  /** True if this store has a replica of the selected Region. */
   holdsChosen: boolean;
   choose: (target: EntityRef, event: MouseEvent) => void;
 }) {

@@ -1,6 +1,6 @@
 import { useUi } from '../../state/context.ts';
 
-/** The document, the shown frame and its census; null while no imported cluster is shown. */
+/** Returns the scenario, the shown frame and that frame's counts of real Regions; null while no imported cluster is shown. */
 export function useImported() {
   const { scenario, frame } = useUi((state) => ({ scenario: state.scenario, frame: state.shown }));
   return scenario === null || frame === null || frame.census === null

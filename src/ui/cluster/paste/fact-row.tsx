@@ -20,11 +20,11 @@ interface Props {
   readonly fact: Fact;
   readonly imported: ImportedCluster;
   readonly regionsById: ReadonlyMap<number, Region>;
-  /** Null where the texts are not enough for a simulation. */
+  /** Starts a simulation of an outage. Null if the pasted texts are not enough for a simulation. */
   readonly run: ((outage: Outage) => void) | null;
 }
 
-/** One fact, and behind a click the Regions and stores that it is about. */
+/** One finding about the imported cluster, with buttons that expand the Regions and stores that it concerns. */
 export function FactRow({ fact, imported, regionsById, run }: Props) {
   const [open, setOpen] = useState<'regions' | 'stores' | 'pairs' | null>(null);
   const [Icon, colour] = LOOKS[fact.state];

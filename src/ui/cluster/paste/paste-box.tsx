@@ -10,14 +10,14 @@ function addText(text: string): void {
   if (text.trim() !== '') void addFiles([new File([text], say.paste.pasted(++pastes))]);
 }
 
-/** One box for every kind of text, and what has been put into it. */
+/** The box that accepts every kind of text from a real cluster, with a list of the texts added so far. */
 export function PasteBox() {
   const { readings, waiting } = useStore(pasted);
   const [typed, setTyped] = useState('');
   const picker = useRef<HTMLInputElement>(null);
   const isEmpty = readings.length === 0;
   useEffect(() => {
-    // Wherever the focus is. The text never enters the box, which would choke on megabytes.
+    // Handles a paste wherever the focus is. The text bypasses the textarea, which would be too slow with megabytes.
     const take = (event: ClipboardEvent) => {
       if (
         event.clipboardData === null ||

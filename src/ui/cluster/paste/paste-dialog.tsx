@@ -21,12 +21,12 @@ import { PlanSection } from './plan-section.tsx';
 import { Sentences, useWords } from './sentences.tsx';
 import { StoryLinks, SymptomShelf } from './symptoms.tsx';
 
-/** What a real cluster says of itself goes in; facts come out, and a simulation if one asks for it. */
+/** The dialog that reads pasted output of a real cluster, lists findings about the cluster, and offers to simulate it. */
 export function PasteDialog() {
   const { store, controller } = usePage();
   const { readings, zoneLabel } = useStore(pasted);
   const imported = useMemo(() => importCluster(readings, zoneLabel), [readings, zoneLabel]);
-  // Nobody watches the run behind the sheet, and a large text needs the processor.
+  // Pause the run: the dialog hides it, and parsing a large text needs the CPU.
   useEffect(() => controller.pause(), [controller]);
   return (
     <Sheet
@@ -140,7 +140,7 @@ function Facts({ imported }: { imported: ImportedCluster }) {
   );
 }
 
-/** Which of the stores' labels names their zone. */
+/** A menu that chooses which store label names a store's zone. */
 function ZoneLabelChoice({ imported }: { imported: ImportedCluster }) {
   return (
     <label className="flex items-center gap-2">
@@ -159,7 +159,7 @@ function ZoneLabelChoice({ imported }: { imported: ImportedCluster }) {
   );
 }
 
-/** Where the simulation differs from the real cluster, or why there is none. */
+/** Lists how the simulation differs from the real cluster, or says why the cluster cannot be simulated. */
 function SimulationNotes({
   simulation,
   keepNames,

@@ -3,7 +3,7 @@ import type { Published } from '../../../dump/plan/published.ts';
 import { num, size } from '../../../dump/words/figures.ts';
 import { say } from '../../strings/index.ts';
 
-/** A bar for each store, by zone: what stays, what comes and what goes. All bars have one scale. */
+/** A bar for each store, grouped by zone, with the data that a plan keeps, adds and removes there. All bars share one scale. */
 export function PlanBars({ stores }: Pick<Published, 'stores'>) {
   const words = say.paste.plan;
   const most = stores.reduce((mib, { before, after }) => Math.max(mib, before.mib, after.mib ?? 0), 1);

@@ -20,12 +20,15 @@ interface Props {
   readonly imported: ImportedCluster;
   readonly findings: Findings;
   readonly regionsById: ComponentProps<typeof FactRow>['regionsById'];
-  /** Dollars a GB. */
+  /** The price of cross-zone traffic, in US dollars per GB. */
   readonly price: number;
   readonly watch: (scenario: ScenarioDoc) => void;
 }
 
-/** A change is typed as for `inspect --plan`, or put together from menus that write the same text. */
+/**
+ * The section that plans a change of the imported cluster. The change is typed as for `inspect --plan`, or built from menus that write the
+ * same text.
+ */
 export function PlanSection(props: Props) {
   const { imported } = props;
   const asked = useStore(pasted, (state) => state.plan);
@@ -36,7 +39,7 @@ export function PlanSection(props: Props) {
     setText(next);
     pasted.setState({ plan: next.trim() });
   };
-  // A restart is planned by itself, and a text that could not be read is no start.
+  // A new step replaces the plan's text if that is a restart, which cannot be combined with other steps, or could not be parsed.
   const append = (step: string) =>
     ask(plan?.ok === true && plan.value.restart === null ? `${asked}; ${step}` : step);
   const removed = plan?.ok === true ? plan.value.change.remove : [];
@@ -157,7 +160,10 @@ function Answer({ plan, imported, findings, regionsById, price, watch }: Props &
   );
 }
 
-/** The others hold for every run of this cluster, and stand at the end of the sheet. */
+/**
+ * The simulation notes that concern only a planned change. The other notes hold for every run of the cluster, and are at the end of the
+ * dialog.
+ */
 const REHEARSAL_NOTES: readonly string[] = [
   'run.clock',
   'run.only-plan',

@@ -6,7 +6,7 @@ import { splitAtCode } from './split-at-code.ts';
 
 export const useWords = (): Words => (useUi((state) => state.language) === 'zh' ? importedZh : english);
 
-/** Sentences in the language of the page, with what stands in backquotes set as code. */
+/** Renders sentences about an imported cluster in the page's language, with text in backquotes set as code. */
 export function Sentences({ of, between }: { of: readonly Sentence[]; between?: string }) {
   const words = useWords();
   return splitAtCode(of, words, between ?? (words === importedZh ? '' : ' ')).map((piece, i) =>

@@ -2,7 +2,10 @@ import type { Sentence, Words } from '../../../dump/words/index.ts';
 import { put, type AnyStatement } from '../../../model/words/statement.ts';
 import { BOUNDARY } from '../../strings/marked.ts';
 
-/** Prose and code in turn. Only the sentences' own backquotes count: those of a pasted key or name stay text. */
+/**
+ * Formats sentences and splits them into alternating prose and code. Only a template's own backquotes split; those in a pasted key or name
+ * stay text.
+ */
 export function splitAtCode(sentences: readonly Sentence[], words: Words, between: string): string[] {
   return sentences
     .map((sentence) => put(withoutBackquotes(sentence) as AnyStatement, words))

@@ -5,7 +5,7 @@ import { libraryDoc } from '../../../scenario/library/index.ts';
 import { usePage } from '../../state/context.ts';
 import { say, tellStory } from '../../strings/index.ts';
 
-/** Commands to run and words to look for in a log. They are the same in every language. */
+/** For each symptom, the commands to run or the log lines to look for. These are not translated. */
 const EVIDENCE: Readonly<Record<Symptom, string>> = {
   unresolved: 'grep -E "slow (table|region)|ts lag" cdc.log',
   ddl: 'grep -E "ddl puller|ts slow|barrier" cdc.log',
@@ -22,7 +22,7 @@ const EVIDENCE: Readonly<Record<Symptom, string>> = {
   barrier: 'await-tree',
 };
 
-/** For those who have no text yet: what to paste, and the stories that look like it. */
+/** A list of symptoms, shown before anything is pasted. Each symptom says what to paste, and links to stories that show it. */
 export function SymptomShelf() {
   return (
     <section aria-label={say.paste.shelf} className="mt-6">

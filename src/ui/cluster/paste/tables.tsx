@@ -13,7 +13,7 @@ const ROWS_STEP = 50;
 
 type Columns<T> = Partial<Record<keyof Strings['paste']['columns'], (row: T) => ReactNode>>;
 
-/** A fact may be about a hundred thousand rows: they come in steps. */
+/** A table that shows its first rows, and more on request, since a finding may concern a hundred thousand rows. */
 export function Rows<T>({ rows, columns }: { rows: readonly T[]; columns: Columns<T> }) {
   const [shown, setShown] = useState(ROWS_STEP);
   const names = Object.keys(columns) as (keyof Columns<T>)[];

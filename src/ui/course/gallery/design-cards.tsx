@@ -20,7 +20,7 @@ interface Handlers {
   readonly onList: (design: DesignId) => void;
 }
 
-/** The course: Basics, and then the five designs, each with its recorded result beside its alternative's. */
+/** The cards of the course: Basics, then the five designs. Each design shows its recorded result beside that of its alternative. */
 export function DesignCards(handlers: Handlers) {
   const page = usePage();
   const { title, about, finished, basics, begin } = say.course;
@@ -94,7 +94,7 @@ function Card({ design, onOpen, onList }: Handlers & { design: DesignId }) {
   );
 }
 
-/** The way into a path, with its finished steps. That of the next lesson is yellow. */
+/** The button that opens a path of the course, with the count of finished steps. It is yellow if the path has the next lesson. */
 function Progress({ path, label }: { path: PathId; label: string }) {
   const steps = stepsOf(path);
   const [done, all] = [steps.filter(isFinished).length, steps.length];

@@ -5,18 +5,18 @@ import type { Found } from '../../../scenario/library/search.ts';
 import { REAL_BUGS } from '../../state/real-bugs.ts';
 import { say } from '../../strings/index.ts';
 
-/** A part of the library that the list can show. */
+/** A subset of the story library that the gallery's list can show. */
 export interface Filter {
   readonly name: string;
   readonly about: string;
   readonly stories: readonly Found[];
-  /** Only a topic folds variations under their story. */
+  /** Set if the filter is a topic. Only a topic's list nests variations under their main story. */
   readonly isTopic?: true;
-  /** Its stories open on their bugs. */
+  /** Set for the Real bugs filter, whose stories open with their bug reproduced. */
   readonly isBugs?: true;
 }
 
-/** The topics, with Real bugs after the first. */
+/** Returns a filter for each topic of the library, with the Real bugs filter in second place. */
 export function topicFilters(all: readonly Found[]): readonly Filter[] {
   const topics = GROUPS.map((id): Filter => ({
     name: say.stories.groups[id],

@@ -22,7 +22,7 @@ export function Overview({ all, onOpen, onOpenBug }: OverviewProps) {
   const list = useRef<HTMLElement>(null);
   const chooseTopic = (topic: Filter) => {
     setChosen(topic);
-    // The topics stay in view down a long list; the next list must begin at its top.
+    // The topic buttons stay in view while a long list scrolls, so scroll back to show the new list from its top.
     const { current } = library;
     const top = current?.closest('.sheet-body')?.getBoundingClientRect().top ?? 0;
     if (current !== null && current.getBoundingClientRect().top < top) current.scrollIntoView();

@@ -15,10 +15,10 @@ import { Overview } from './overview.tsx';
 import { StoryList } from './story-list.tsx';
 import './gallery.css';
 
-/** A narrower field would cut its examples off. */
+/** The search field's placeholder has examples only from this width on, since a narrower field would cut them off. */
 const EXAMPLES_PX = 460;
 
-/** The gallery: a search field, and under it what it finds, or else the overview. */
+/** The gallery of stories: a search field above its results, or above the overview while the field is empty. */
 export function StoriesDialog() {
   const page = usePage();
   const field = useRef<HTMLInputElement>(null);
@@ -53,7 +53,7 @@ export function StoriesDialog() {
             body.current?.scrollIntoView();
           }}
           onKeyDown={(event) => {
-            // While Chinese is typed, Enter belongs to the input method.
+            // While an input method is composing text, such as Chinese, Enter belongs to the input method.
             if (event.key !== 'Enter' || event.nativeEvent.isComposing || !isSearching) return;
             event.preventDefault();
             if (found[0] !== undefined) open(found[0].id);
@@ -79,7 +79,7 @@ export function StoriesDialog() {
   return (
     <Sheet title={say.stories.title} width="gallery" tools={tools} focus={field} onClose={close}>
       <div ref={body} className="gallery">
-        {/* Always there, since a screen reader announces only the changes of a region that it knows. */}
+        {/* This live region is always rendered, since a screen reader announces changes only in a region that already exists. */}
         <output className="sr-only">{isSearching && say.stories.found(found.length)}</output>
         {isSearching ? (
           <section aria-labelledby="found-title" className="gallery-found">

@@ -4,7 +4,7 @@ import { useUi } from '../../state/context.ts';
 import { say, tellStory } from '../../strings/index.ts';
 import { RECORDINGS, Thumbnail } from './thumbnail.tsx';
 
-/** Stories with their descriptions, one under the other. */
+/** A vertical list of stories with their descriptions. */
 export function StoryList({
   stories,
   onOpen,

@@ -1,17 +1,17 @@
 import type { Picture } from '../../subjects/picture.ts';
 
-/** What the gallery knows of a story's run without computing it. `tests/stories/thumbnails.test.ts` records it. */
+/** Recorded facts of a story's run, which the gallery shows without computing the run. `tests/stories/thumbnails.test.ts` records them. */
 export interface Recorded {
-  /** How long it takes to watch. */
+  /** How long the story takes to watch. */
   readonly seconds: number;
-  /** Its subject at the decisive moment, which is `at`. */
+  /** `at` is the story's key moment, and `picture` shows the story's subject at that moment. */
   readonly at: number;
   readonly picture: Picture;
 }
 
 export type Recordings = Readonly<Record<string, Recorded>>;
 
-/** JSON with a story on each line. */
+/** Serializes the recordings as JSON, with one story on each line. */
 export function writeRecordings(all: Recordings): string {
   const lines = Object.entries(all).map(([id, each]) => `"${id}":${JSON.stringify(each)}`);
   return `{\n${lines.join(',\n')}\n}\n`;

@@ -1,6 +1,6 @@
 import type { StoryId } from '../../../scenario/library/catalogue.ts';
 
-/** Stories that vary another one of their topic. */
+/** For a story's id, the ids of the stories in the same topic that are variations of it. */
 const VARIATIONS: Readonly<Record<string, readonly string[] | undefined>> = {
   'hlc-transfer': [
     'hlc-split',
@@ -34,7 +34,7 @@ const VARIATIONS: Readonly<Record<string, readonly string[] | undefined>> = {
   'dr-flashback': ['dr-gc-too-short'],
 } satisfies Partial<Record<StoryId, readonly StoryId[]>>;
 
-/** Moves each variation under its story, if that is in the list. */
+/** Nests each variation under its main story, if that story is in the list. */
 export function foldVariations<Story extends { readonly id: string }>(stories: readonly Story[]) {
   const rows = stories.map((story) => ({
     ...story,

@@ -9,7 +9,7 @@ import type { ElectionTimer } from './scene.ts';
 import type { Talk } from './talk.ts';
 import './election.css';
 
-/** A store's election timer: a dial that empties. */
+/** A store's election timer, drawn as a dial that empties. */
 export function Timer({ share, overdue }: ElectionTimer) {
   const words = say.course.scene;
   const left = overdue === undefined ? words.timer : timeLeft(overdue);
@@ -25,7 +25,7 @@ export function Timer({ share, overdue }: ElectionTimer) {
   );
 }
 
-/** What a store says, in its row. */
+/** The speech bubble in a store's row: the message that the store sends, or its answer to a vote request. */
 export function Speech({ talk: { speaker, says, answers }, store }: { talk: Talk; store: StoreId }) {
   const words = say.course.scene;
   if (store === speaker)
@@ -46,7 +46,7 @@ export function Speech({ talk: { speaker, says, answers }, store }: { talk: Talk
   );
 }
 
-/** Requests run down the left of what the stores say, and replies up its right. */
+/** Arrows for the messages between stores. Requests are drawn left of the speech bubbles, and replies right of them. */
 export function Messages({ talk: { speaker, messages }, rows }: { talk: Talk; rows: readonly StoreId[] }) {
   return messages.map(({ from, to, share, isLost }) => {
     const [start, end] = [rows.indexOf(from), rows.indexOf(to)];

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
 
-/** The style sheets place each part by these numbers. Rows and slots count from 0. */
+/** Converts numbers to the CSS custom properties by which the style sheets position a part of the scene. Rows and slots count from 0. */
 export function placed(place: Readonly<Record<string, number>>): CSSProperties {
   return Object.fromEntries(Object.entries(place).map(([name, value]) => [`--${name}`, value]));
 }

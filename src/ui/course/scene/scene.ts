@@ -10,41 +10,41 @@ import { talkAt, type Talk } from './talk.ts';
 import { writesAt, type FollowedPut } from './writes.ts';
 
 export interface ElectionTimer {
-  /** Of the timeout, still left. */
+  /** The fraction of the election timeout that is left, from 0 to 1. */
   readonly share: number;
-  /** Only once a heartbeat is overdue. */
+  /** The frame's row for this election timer; undefined until a heartbeat is overdue. */
   readonly overdue: TimerRow | undefined;
 }
 
 export interface SceneStore {
   readonly id: StoreId;
-  /** A pre-vote is not taught, so whoever asks for one is a candidate. */
+  /** The store's Raft role. The course does not teach pre-vote, so a pre-candidate is shown as a candidate. */
   readonly role: 'leader' | 'follower' | 'candidate' | 'down';
   readonly term: number;
   readonly isStalled: boolean;
-  /** Null where none runs. */
+  /** The store's election timer; null for a leader and for a store that is down. */
   readonly timer: ElectionTimer | null;
 }
 
-/** A majority that is being counted, with a dot for each store. */
+/** A tally towards a majority of disks, votes or running stores, with a dot for each store. */
 export interface Count {
   readonly of: 'disks' | 'votes' | 'running';
   readonly dots: readonly Dot[];
 }
 
-/** The drawing of the first steps of Basics, as plain data. */
+/** The picture that the first steps of the Basics course draw, as plain data. */
 export interface Scene {
   readonly now: SimTime;
   readonly stores: readonly SceneStore[];
-  /** The newest writes that it has room for. */
+  /** The newest writes, as many as the scene has room for. */
   readonly puts: readonly FollowedPut[];
   readonly talk: Talk | null;
   readonly count: Count;
-  /** What a read has found in place of the newest write, for which the client had its OK. */
+  /** The value that a read returned instead of the newest acknowledged write; null if no read was stale. */
   readonly staleRead: Write | null;
 }
 
-/** A moment of a run of one Region. `records` are those of its log. */
+/** The state of a run with one Region at one time. `records` are the trace records of the Region's Raft log. */
 export interface Moment {
   readonly frame: Frame;
   readonly records: readonly TraceRecord[];
@@ -52,7 +52,7 @@ export interface Moment {
   readonly now: SimTime;
 }
 
-/** An election's timers and messages take the room of one write. */
+/** Builds the scene for a moment of the run. It shows three writes, or two if an election's timers and messages need room. */
 export function sceneOf({ frame, records, commands, now }: Moment, showsElection: boolean): Scene {
   const ids = frame.stores.map(({ id }) => id);
   const puts = writesAt(records, commands, ids, now).slice(showsElection ? -2 : -3);
@@ -77,7 +77,7 @@ function storeIn({ peers, timers, faults }: Frame, { id, process, health }: Stor
   } = peers.find(({ store }) => store === id) ?? {};
   const working = own === 'pre-candidate' ? 'candidate' : own;
   const role = health === 'up' ? working : 'down';
-  // A candidate's timer starts again at once. Until its first tick, the one that ran out is shown.
+  // A new candidate's election timer restarts at once. Until its first tick, the timer is still drawn as expired.
   const share = role === 'candidate' && electionLeft === 1 ? 0 : electionLeft;
   const overdue = timers.find(({ what, owner }) => what === 'election' && owner === process);
   return {
@@ -87,7 +87,7 @@ function storeIn({ peers, timers, faults }: Frame, { id, process, health }: Stor
   };
 }
 
-/** A yes counts once the candidate has it. A refusal is final at once. */
+/** Returns the tally of an election, or null without one. A vote counts once it reaches the candidate; a refusal counts at once. */
 function votesIn(talk: Talk | null, stores: readonly StoreId[]): Count | null {
   if (talk?.says !== 'vote') return null;
   const dots = stores.map((store): Dot => {

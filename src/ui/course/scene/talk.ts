@@ -10,22 +10,22 @@ import type { FollowedPut } from './writes.ts';
 export interface Message {
   readonly from: StoreId;
   readonly to: StoreId;
-  /** How much of its way it has come, from 0 to 1. */
+  /** The fraction of its way that the message has travelled, from 0 to 1. */
   readonly share: number;
-  /** Its receiver is down. */
+  /** True if the message's receiver is down. */
   readonly isLost: boolean;
 }
 
-/** What one store tells the others, and what they answer. */
+/** An exchange of messages: what one store sends to the other stores, and their answers. */
 export interface Talk {
   readonly speaker: StoreId;
   readonly says: 'heartbeat' | 'vote' | Write;
   readonly messages: readonly Message[];
-  /** Only an election has any. The candidate's own vote is among them. */
+  /** The answers to a vote request, including the candidate's own vote. Empty outside an election. */
   readonly answers: readonly Answer[];
 }
 
-/** The one exchange that matters most: an election, else a write that a store has missed, else heartbeats. */
+/** Returns the most important exchange of messages at `now`: an election, else a write that a store has missed, else heartbeats. */
 export function talkAt(frame: Frame, puts: readonly FollowedPut[], now: SimTime): Talk | null {
   const [leader] = frame.peers
     .filter(({ role, store }) => role === 'leader' && isUp(frame, store))
@@ -36,7 +36,7 @@ export function talkAt(frame: Frame, puts: readonly FollowedPut[], now: SimTime)
   return catchingUp(frame, leader.store, puts, now) ?? heartbeats(frame, leader, now);
 }
 
-/** The newest election, unless its candidate has died or another store leads by now. */
+/** Returns the newest election round, unless its candidate has died or another store leads by now. */
 function electionIn(frame: Frame, leader: PeerRow | undefined): RoundRow | undefined {
   const [round] = frame.rounds
     .filter(({ what, asker }) => (what === 'vote' || what === 'pre-vote') && isUp(frame, asker))
@@ -72,7 +72,7 @@ function catchingUp(frame: Frame, leader: StoreId, puts: readonly FollowedPut[],
   return null;
 }
 
-/** The arrow to a follower stands for as long as no heartbeat is overdue there. */
+/** Returns the leader's heartbeats. The arrow to a follower stays drawn as long as no heartbeat is overdue at that follower. */
 function heartbeats(frame: Frame, leader: PeerRow, now: SimTime): Talk {
   const isOverdue = (store: StoreId) =>
     frame.timers.some(({ what, owner }) => what === 'election' && storeIdOf(owner) === store);

@@ -5,16 +5,22 @@ import { stagedStop, stopsOf, type Lesson } from '../../state/lesson.ts';
 import type { Moment } from './scene.ts';
 import { endWithout } from './without-rule.ts';
 
-/** What the scene draws: the open run at the playhead or, at a rule's stop, the end of that run without the rule. */
+/**
+ * Returns the state that the scene draws: the open run at the playhead or, at a lesson stop that removes a rule, the end of the run without
+ * that rule.
+ */
 export function useMoment(lesson: Lesson): Moment | null {
   const [frame, log, commands] = useUi((state) => [state.shown, state.openLog, state.commands] as const);
   const broken = useBrokenEnd(lesson);
   if (stagedStop(lesson)?.without !== undefined) return broken;
-  // The records come a little after the frame. At the frame's moment, an answered write could seem to wait.
+  // The trace records arrive a little after the frame, so use their time. At the frame's time, an answered write could seem to be waiting.
   return frame && log && { frame, records: log.records, commands, now: log.wantedAt };
 }
 
-/** It is computed while the stops before the rule's are read. */
+/**
+ * Returns the end of the lesson's run without its rule, or null until ready. A spare engine computes it while the user reads the earlier
+ * stops.
+ */
 function useBrokenEnd(lesson: Lesson): Moment | null {
   const page = usePage();
   const { run } = lesson;

@@ -10,7 +10,10 @@ import type { Moment } from './scene.ts';
 const LOG: Subject = { is: 'log', region: 1, line: null };
 const BUDGET_MS = 200;
 
-/** The end of a run without a rule. A frame soon forgets an election, so those of the stop's moment are kept. */
+/**
+ * Runs the scenario to its end with `rule` off. A frame keeps election rounds only briefly, so the rounds are taken from the frame at
+ * `stopAt`.
+ */
 export async function endWithout(
   engine: Pick<EngineCalls, 'load' | 'advance' | 'trace'>,
   run: ScenarioDoc,

@@ -14,10 +14,10 @@ import { useMoment } from './use-moment.ts';
 import type { FollowedPut } from './writes.ts';
 import './write-scene.css';
 
-/** A narrow card may wrap, but not between a figure and its unit. */
+/** Formats a duration with a no-break space, so that a narrow card does not wrap between the number and its unit. */
 const timeOf = (us: number) => brief(us).replace(' ', '\u00a0');
 
-/** In the stage's place: the client's writes, each store's role, disk and log, and the count of a majority. */
+/** The picture that replaces the stage in Basics: the client's writes, each store's role, disk and log, and the tally towards a majority. */
 export function WriteScene({ lesson }: { lesson: Lesson }) {
   const moment = useMoment(lesson);
   if (moment === null) return null;
@@ -141,7 +141,7 @@ function Entry({ put, slot, row }: { put: FollowedPut; slot: number; row: number
   );
 }
 
-/** The stores that make a majority and, for disks, the way of the OK back to the client. */
+/** The tally of stores towards a majority. For a committed write it also draws the OK's path back to the client. */
 function Count({ scene: { count, puts }, put }: { scene: Scene; put: FollowedPut }) {
   const words = say.course.scene.counts[count.of];
   const { dots } = count;
@@ -168,7 +168,7 @@ function Count({ scene: { count, puts }, put }: { scene: Scene; put: FollowedPut
   );
 }
 
-/** In the count's place: a read has not found the write that was answered. */
+/** Shown instead of the majority tally when a read did not return an acknowledged write. */
 function Loss({ put, found }: { put: Write; found: Write }) {
   const words = say.course.scene;
   return (

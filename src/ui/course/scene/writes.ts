@@ -5,26 +5,29 @@ import type { ScenarioCommand } from '../../../scenario/document/document.ts';
 import { replicasAt } from '../../subjects/replicas.ts';
 import type { Entry, Write } from '../../subjects/replicas.ts';
 
-/** A write flies for half a millisecond, so one that came late is marked for this long. */
+/** How long a follower's late copy of a write stays highlighted. The message itself takes only half a millisecond. */
 const FRESH_US = 300_000;
 
-/** What one store has of a write. */
+/** The state of one store's copy of a write. */
 export interface Copy {
-  /** It is `missing` once the write is committed without it, and `ignored` once the leader has committed another entry in its place. */
+  /**
+   * The copy is `missing` once the write is committed without this store, and `ignored` once the leader has committed another entry at its
+   * index.
+   */
   readonly state: 'memory' | 'disk' | 'lost' | 'missing' | 'ignored';
-  /** It came a moment ago, after the client had its answer: its store has caught up. */
+  /** True if the copy arrived a moment ago, after the client got its answer, so the store has just caught up. */
   readonly isFresh?: boolean;
-  /** How long after the write this disk had it; null if it does not count towards the majority. */
+  /** The time from the client's write until this copy was on disk; null if the copy does not count towards the majority. */
   readonly savedUs: number | null;
 }
 
 /** One of the client's writes, on its way from the client to the disks and back. */
 export interface FollowedPut extends Write {
   readonly at: SimTime;
-  /** In the order of the stores; null where it has not arrived. */
+  /** Each store's copy of the write, in the order of the stores; null if the write has not reached that store. */
   readonly copies: readonly (Copy | null)[];
   readonly isCommitted: boolean;
-  /** Null while the client waits. */
+  /** The write's latency; null while the client still waits for the answer. */
   readonly answeredUs: number | null;
 }
 
@@ -32,7 +35,7 @@ function putsOf(commands: readonly ScenarioCommand[]) {
   return commands.flatMap((command) => (command.do === 'put' ? [command] : []));
 }
 
-/** The log of the only Region, by write instead of by index: a write that was sent again is still one write. */
+/** Returns the progress of each write in the only Region's log. Entries are grouped by write, not by index, so a retried write appears once. */
 export function writesAt(
   records: readonly TraceRecord[],
   commands: readonly ScenarioCommand[],
@@ -49,7 +52,7 @@ export function writesAt(
     const among = (entries?: ReadonlyMap<number, Entry>) =>
       [...(entries?.values() ?? [])].findLast(({ write, appendedAt }) => appendedAt >= at && isSame(write));
     const held = logs.map((log) => among(log?.entries));
-    // A copy from an earlier leader is another entry, and does not help this one to its majority.
+    // Only copies of the newest term count towards the majority: a copy from an earlier leader is a different log entry.
     const term = Math.max(...held.map((entry) => entry?.term ?? 0));
     const isCommitted = held.some((entry, i) => entry !== undefined && entry.index <= (logs[i]?.commit ?? 0));
     const answer = told.find((each) => each.at >= at && isSame(each));

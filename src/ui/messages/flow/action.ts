@@ -9,27 +9,36 @@ import { tellEpisode } from '../../narration/tell-episode.ts';
 import type { Moment } from '../../narration/tell-episode.ts';
 import { followOwnWrite } from '../../narration/write-steps.ts';
 
-/** A finished flow with fewer arrows would only mislead, and one with more arrows or lanes cannot be read. */
+/**
+ * Limits for drawing an action's messages. A finished flow with fewer arrows would mislead, and a flow with more arrows or lanes is
+ * unreadable.
+ */
 const ARROWS = { least: 3, most: 48 };
 const LANES_MAX = 10;
 
-/** The last command of an episode, as the sentence tells it. */
+/** The last command of an episode, with the title and the steps that the story's sentence gives it. */
 export interface ToldAction {
   readonly title: string;
-  /** Those that were found, in the order of `spec.steps`, and then those that are expected. */
+  /** The steps that have happened, in the order of `spec.steps`, followed by the steps that are still expected. */
   readonly steps: readonly Step[];
   readonly spec: FlowSpec;
   readonly isFinished: boolean;
 }
 
-/** The rule cannot tell a transaction's messages from the workload's, and a streaming cluster's name no Region, span or key. */
+/**
+ * True if the flow cannot pick out this action's messages: a transaction's look like the workload's, and a streaming cluster's name no
+ * Region, span or key.
+ */
 function isBeyondRule(action: Action): boolean {
   return (
     'txn' in action || 'view' in action || ('process' in action && nodeNumberOf(action.process) !== undefined)
   );
 }
 
-/** Null if it can have no flow, such as where the sentence has no steps for it. */
+/**
+ * Describes the episode's last command for the flow diagram. Returns null if the command can have no flow, for example if the sentence has
+ * no steps for it.
+ */
 export function tellAction(
   episode: Episode,
   experiment: ExperimentState | null,
@@ -37,7 +46,7 @@ export function tellAction(
 ): ToldAction | null {
   const told = tellEpisode(episode, experiment, moment);
   const write = followOwnWrite(moment.ownWrite, episode, moment.frame, moment.now, moment.isDurable);
-  // A write keeps the sentence's steps through a later click, but the flow is that of the click.
+  // After a later click, the sentence keeps showing the steps of the user's write, but the flow must follow the click.
   const all = write?.stepsFrom === episode.lastAt ? write.steps : told.steps;
   const command = episode.commands.at(-1);
   if (command === undefined || all.length === 0 || isBeyondRule(command)) return null;
@@ -51,7 +60,7 @@ export function tellAction(
   };
 }
 
-/** If it is not, all messages are shown in its place. */
+/** True if the flow has a readable number of arrows and lanes. Otherwise the diagram of all messages is shown instead. */
 export function isWorthDrawing({ isFinished }: ToldAction, flow: Flow | null): flow is Flow {
   if (flow === null || flow.arrows.length > ARROWS.most || flow.lanes.length > LANES_MAX) return false;
   return flow.arrows.length >= ARROWS.least || !isFinished;

@@ -3,7 +3,7 @@ import type { FlowArrow, FlowLane, FlowRole } from '../../../model/flow.ts';
 import { tellFlow } from './columns.ts';
 import { message } from './testing.ts';
 
-/** The words of each column, with one step that has happened at `stepAt`, or is still expected. */
+/** Returns the text of each column of a flow whose only step happened at `stepAt`, or is still expected if that is null. */
 function wordsOf(arrows: readonly FlowArrow[], stepAt: number | null = null, roles: FlowLane['roles'] = []) {
   const lanes = [1, 2, 3].map((i) => ({
     id: `store-${i}`,

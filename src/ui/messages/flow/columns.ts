@@ -7,18 +7,18 @@ import { brief } from '../../strings/format.ts';
 import { labelOf, timerName, words } from '../labels.ts';
 import type { ToldAction } from './action.ts';
 
-/** A longer pause is drawn as a wait. */
+/** A pause longer than this between two events of a flow is drawn as a wait column. */
 const WAIT_US = 20_000;
 /** Messages with the same label share a line if they are sent within this time. */
 const TOGETHER_US = 700;
 
 interface Timed {
-  /** Infinity for a step that is still expected. */
+  /** The column's simulated time; Infinity for a step that is still expected. */
   readonly at: SimTime;
   readonly timer: string;
 }
 
-/** An arrow between two lanes, by their places. */
+/** A message's arrow between two lanes, which are given by their indexes. */
 export interface LaneArrow {
   readonly from: number;
   readonly to: number;
@@ -29,18 +29,18 @@ export type Column = Timed &
   (
     | { readonly is: 'role'; readonly lane: number; readonly words: string; readonly look: string }
     | { readonly is: 'step'; readonly lane: number | null; readonly words: string; readonly number: number }
-    /** A broadcast, or the answers to one. */
+    /** Messages that share a line: a single message, a broadcast, or the replies to a broadcast. */
     | { readonly is: 'arrows'; readonly words: string; readonly arrows: readonly LaneArrow[] }
-    /** It ends `at` that moment. Its lines are its length, and the timer that ends it. */
+    /** A pause that ends at `at`. `lines` holds its duration, and the name of the timer that ends it. */
     | { readonly is: 'wait'; readonly lines: readonly string[] }
   );
 
-/** A flow in the language of the page, with nothing left to look up. */
+/** The sequence diagram of one action, with all its text already in the page's language. */
 export interface ToldFlow {
   readonly title: string;
   readonly from: SimTime;
   readonly lanes: readonly { readonly id: string; readonly name: string }[];
-  /** In the order of time. */
+  /** The diagram's columns, sorted by time. */
   readonly columns: readonly Column[];
 }
 
@@ -94,7 +94,10 @@ function tellRole({ health, leads, campaigns, isOwner, spans }: FlowRole): { wor
   };
 }
 
-/** An arrow joins an earlier one with its label and its sender or receiver, but never moves before a step or a message that it follows. */
+/**
+ * Merges arrows into columns. An arrow joins an earlier one with the same label and sender or receiver, but never moves before a step or a
+ * message that it follows.
+ */
 function joined(events: readonly Column[]): Column[] {
   const columns: Column[] = [];
   for (const event of events) {
@@ -118,7 +121,7 @@ function joined(events: readonly Column[]): Column[] {
   return columns;
 }
 
-/** A line that stands for more messages than it has heads says how many. */
+/** Appends a count, such as ×3, to the label of a column that represents more messages than it has arrowheads. */
 function withCount(column: Column): Column {
   if (column.is !== 'arrows') return column;
   const count = column.arrows.reduce((sum, { message }) => sum + message.count, 0);

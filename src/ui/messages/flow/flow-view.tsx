@@ -28,11 +28,14 @@ interface Props {
   readonly action: ToldAction;
   readonly flow: Flow;
   readonly isBehind: boolean;
-  /** The way to all messages. */
+  /** The control that switches to the diagram of all messages. */
   readonly children: ReactNode;
 }
 
-/** The messages of one action as a sequence diagram. What lies after the playhead is faint, and what the run has not reached is left out. */
+/**
+ * The messages of one action as a sequence diagram. Events after the playhead are faint, and events that the run has not reached are left
+ * out.
+ */
 export function FlowView({ action, flow, isBehind, children }: Props) {
   const pane = useRef<HTMLDivElement>(null);
   const figure = useRef<HTMLDivElement>(null);
@@ -92,7 +95,7 @@ export function FlowView({ action, flow, isBehind, children }: Props) {
   );
 }
 
-/** A button on each line of arrows. It shows the message's card, and moves the stage to its moment. */
+/** A button over each column of arrows. Hovering shows the message's card, and a click seeks to the message's time. */
 function Arrows({ told, layout, edge }: { told: ToldFlow; layout: FlowLayout; edge: number }) {
   const { controller } = usePage();
   const id = useId();
@@ -177,7 +180,7 @@ function Exports({ told, figure }: { told: ToldFlow; figure: RefObject<HTMLEleme
   );
 }
 
-/** Raises the dock by what the lanes lack, until the flow is closed. A height that the visitor drags meanwhile stays. */
+/** Makes the dock tall enough for the flow's lanes, until the flow is closed. A height that the user drags to meanwhile is kept. */
 function useRoom(pane: RefObject<HTMLElement | null>, neededPx: number, panePx: number): void {
   const { store } = usePage();
   const heights = useRef({ own: store.getState().dockPx, set: store.getState().dockPx });
@@ -196,7 +199,7 @@ function useRoom(pane: RefObject<HTMLElement | null>, neededPx: number, panePx: 
   }, [store]);
 }
 
-/** While the run plays, a wide flow scrolls along with it. */
+/** Scrolls a wide flow diagram to keep the playhead in view while the run plays. */
 function usePlayheadInView(pane: RefObject<HTMLElement | null>, x: number): void {
   const isPlaying = useUi((state) => state.playing);
   useEffect(() => {

@@ -4,7 +4,7 @@ import type { Column } from './columns.ts';
 import { layoutFlow, leastHeight } from './layout.ts';
 import { arrow, role, step, told } from './testing.ts';
 
-/** At the least height, where the lanes lie at y = 33, 63 and 93. */
+/** Lays out the columns at the minimum height, where the lanes are at y = 33, 63 and 93. */
 const laid = (...columns: Column[]) => layoutFlow(told(...columns), { w: 0, h: 0 }, () => '');
 
 test('lanes keep their least distance, and spread in a higher pane up to a limit', () => {

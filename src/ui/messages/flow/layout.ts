@@ -10,19 +10,19 @@ import type { Placed } from './place.ts';
 const HEAD_PX = 22;
 const BAR_PX = 14;
 const TEXT_PX = 12;
-/** From one lane to the next. The least has room for a label between two bars. */
+/** The vertical distance between lanes, in pixels. The minimum has room for a label between two bars. */
 const PITCH_PX = { least: 30, most: 48 };
 const MARGIN_PX = 11;
-/** Between a bar and the next one of its lane, which may have the same colour. */
+/** The gap between consecutive bars of a lane, which may have the same colour. */
 const SEAM_PX = 2;
 const TARGET_PX = 24;
 
 export interface FlowLayout extends Size {
   readonly drawing: Drawing;
   readonly placed: readonly Placed[];
-  /** Where a column of arrows can be clicked: its label, which is large enough for a finger, and its line. */
+  /** Returns the clickable areas of a column of arrows: its label, which is large enough for a finger, and its line. */
   targetsOf(placed: Placed): { readonly label: Rect; readonly line: Rect };
-  /** The x up to which the drawing shows what has happened by a moment. */
+  /** Returns the x coordinate that separates what has happened by `at` from what comes later. */
   edgeAt(at: SimTime): number;
 }
 
@@ -35,7 +35,10 @@ const labelAt = (words: string, x: number, y: number): Label => ({
   box: rect(x, y - TEXT_PX / 2, widthOf(words), TEXT_PX),
 });
 
-/** Lays a flow out by order. Arrows are upright and a broadcast is one line with several heads, so nothing crosses. */
+/**
+ * Lays out a flow with its columns in order of time, but not to scale. Arrows are vertical and a broadcast is one line with several heads,
+ * so nothing crosses.
+ */
 export function layoutFlow(
   told: ToldFlow,
   room: Size,
@@ -47,7 +50,7 @@ export function layoutFlow(
   const yOf = (lane: number) => HEAD_PX + MARGIN_PX + lane * pitch;
   const height = yOf(gaps) + MARGIN_PX;
   const bars = barsOf(placed, yOf, width - 14);
-  // An arrow ends at the edge of a bar.
+  // Returns an arrow's end point: on the lane's line, or at the edge of the lane's bar if there is one.
   const endOf = (x: number, lane: number, other: number) => {
     const y = yOf(lane);
     const isOnBar = bars.some(
@@ -55,7 +58,7 @@ export function layoutFlow(
     );
     return { x, y: y + (isOnBar ? (Math.sign(other - lane) * BAR_PX) / 2 : 0) };
   };
-  // A label stands in the middle of the room that the bars above and below it leave.
+  // Centres a label vertically in the space between the bars above and below it.
   const labelIn = (gap: number, words: string, x: number) => {
     const takenOf = (lane: number) =>
       bars.some(({ box }) => overlaps(box, rect(x, yOf(lane) - 1, widthOf(words), 2))) ? BAR_PX / 2 : 0;
@@ -123,7 +126,7 @@ function stepsOf(
     };
     return [markAt(HEAD_PX / 2, words), ...(lane === null ? [] : [markAt(yOf(lane), '')])];
   });
-  // A step's guide leaves out the labels that it passes.
+  // A step's vertical guide line is interrupted wherever it would cross a label.
   const guides = steps.flatMap(({ lane, x }) => {
     if (lane === null) return [];
     const passed = labels
@@ -147,7 +150,7 @@ function barsOf(placed: readonly Placed[], yOf: (lane: number) => number, right:
       other.is === 'step'
         ? other.lane === lane
         : [lane - 1, lane].every((gap) => gapsOf(other).includes(gap));
-    // Its words take the first stretch that no arrow or step crosses.
+    // A bar's label goes in the first segment that is wide enough and that no arrow or step crosses.
     const cuts = [
       x,
       ...later.filter((each) => each.x > x && each.x < end && crosses(each)).map((each) => each.x),

@@ -1,14 +1,17 @@
 import { labelOf } from '../labels.ts';
 import type { Column, ToldFlow } from './columns.ts';
 
-/** Mermaid reads these as syntax or as HTML, so they become its character references. A title may hold a visitor's key. */
+/**
+ * Replaces the characters that Mermaid reads as syntax or HTML with its character references. A title may contain a key that the user
+ * typed.
+ */
 function escaped(text: string): string {
   return text.replaceAll(/[#;%<>&`$\p{Cc}\u2028\u2029]/gu, (sign) => `#${sign.codePointAt(0)};`);
 }
 
-/** The steps that have been found and their messages, as a Mermaid sequence diagram. */
+/** Returns the steps that have happened and their messages as the source of a Mermaid sequence diagram. */
 export function mermaidOf({ title, lanes, columns }: ToldFlow): string {
-  // Before its first message a flow may have no lane, and a note needs one.
+  // Before its first message a flow may have no lane. A Mermaid note needs a participant, so write only the title.
   if (lanes.length === 0) return `sequenceDiagram\n  title ${escaped(title)}\n`;
   const ids = lanes.map(({ id }) => id.replaceAll(/\W/g, '_'));
   const everyLane = [...new Set([ids[0], ids.at(-1)])].join();

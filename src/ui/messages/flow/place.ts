@@ -4,14 +4,14 @@ import type { Column, ToldFlow } from './columns.ts';
 
 export const FONT = { px: 11.5, weight: 600 };
 export const DOT_PX = 8;
-/** From an arrow to its label, and from the start of a bar to its words. */
+/** The distance in pixels from an arrow to its label, and from the start of a bar to its text. */
 export const INSET_PX = { label: 7, bar: 12 };
-/** The most that columns move apart to fill the width. */
+/** The most extra space, in pixels, that is put between columns to fill the width. */
 const AIR_PX = 48;
 
 export const widthOf = (words: string) => textWidth(words, FONT);
 
-/** A column with its place. An arrow's label stands in the gap below the lane `gap`. */
+/** A column of the flow diagram with its position. An arrow's label is drawn in the space below lane number `gap`. */
 export interface Placed {
   readonly column: Column;
   readonly x: number;
@@ -19,7 +19,7 @@ export interface Placed {
   readonly gap: number;
 }
 
-/** Places the columns from left to right, as far apart as `width` allows. The result is wider if their labels need that. */
+/** Places the columns from left to right, as far apart as `width` allows. The returned width is larger if the labels need more room. */
 export function placeColumns(told: ToldFlow, width: number): { placed: Placed[]; width: number } {
   for (let air = AIR_PX; ; air--) {
     const row = new Row(told, air);
@@ -28,7 +28,7 @@ export function placeColumns(told: ToldFlow, width: number): { placed: Placed[];
   }
 }
 
-/** The gaps between lanes that a column's arrows cross. */
+/** Returns the gaps between lanes that a column's arrows cross, each as the index of the lane above it. */
 export function gapsOf(column: Column): number[] {
   if (column.is !== 'arrows') return [];
   const ends = column.arrows.flatMap(({ from, to }) => [from, to]);
@@ -36,11 +36,11 @@ export function gapsOf(column: Column): number[] {
   return Array.from({ length: Math.max(...ends) - top }, (_, i) => top + i);
 }
 
-/** Words take room to the right of their column, and whatever would cross them has to wait. */
+/** Assigns each column its x. A label extends to the right of its column, and a later column that would cross the label is moved past it. */
 class Row {
   readonly placed: Placed[] = [];
   private x = NAMES_PX;
-  /** Where the steps' line, each lane, and the gap below each lane are free again. */
+  /** The x from which the row of step labels, each lane, and the gap below each lane are free again. */
   private headFree = 0;
   private readonly laneFree = new Map<number | null, number>();
   private readonly gapFree = new Map<number, number>();
@@ -85,7 +85,7 @@ class Row {
     }
   }
 
-  /** A role begins at the step that brings it. */
+  /** Returns the x at which a role's bar begins: at the step with the same time, if there is one. */
   private placeRole({ at, lane, words }: Column & { is: 'role' }): number {
     const step = this.placed.findLast(({ column }) => column.is === 'step' && column.at === at);
     const start = at < this.told.from ? NAMES_PX : (step?.x ?? this.x + 4);
@@ -95,7 +95,10 @@ class Row {
     return x;
   }
 
-  /** Of the gaps, the one that the next arrows leave free for longest; among equals, the one nearest to the receiver. */
+  /**
+   * Picks the gap for an arrow's label: the one that the next arrows leave free for longest or, among equals, the one nearest to the
+   * receiver.
+   */
   private quietest(gaps: readonly number[], i: number, receiver: number): number {
     const next = this.told.columns
       .slice(i + 1)

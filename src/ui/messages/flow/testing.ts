@@ -1,7 +1,7 @@
 import type { FlowArrow } from '../../../model/flow.ts';
 import type { Column, ToldFlow } from './columns.ts';
 
-/** A message between two stores that takes 100 µs. */
+/** Builds a test message between two stores that takes 100 µs. */
 export function message(
   at: number,
   from: number,
@@ -35,7 +35,7 @@ export function step(at: number, lane: number | null, words: string): Column {
   return { is: 'step', at, timer: '', lane, words, number: 1 };
 }
 
-/** Three lanes, and a command at 0. */
+/** Builds a test flow from `columns`, with three lanes and its command at time 0. */
 export function told(...columns: Column[]): ToldFlow {
   const lanes = [0, 1, 2].map((i) => ({ id: `store-${i}`, name: `Store ${i}` }));
   return { title: 'You did it', from: 0, lanes, columns };

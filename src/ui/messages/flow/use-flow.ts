@@ -15,10 +15,13 @@ import { isWorthDrawing, tellAction } from './action.ts';
 import type { ToldAction } from './action.ts';
 
 const BUDGET_MS = 12;
-/** An experiment of the flow's own looks this far beyond the playhead. */
+/** When the flow diagram runs its own experiment on a command, the experiment looks this far beyond the playhead. */
 const AHEAD_US = 400_000;
 
-/** `none`: nothing was done yet. `too-little`: the last action has no flow worth drawing. `isBehind`: a newer answer is on its way. */
+/**
+ * The state of the flow diagram. `none`: no action yet. `too-little`: the last action has no flow worth drawing. `isBehind`: a newer result
+ * is being computed.
+ */
 export type FlowState = { readonly isBehind: boolean } & (
   | { readonly is: 'none' | 'pending' | 'too-little' }
   | { readonly is: 'drawn'; readonly action: ToldAction; readonly flow: Flow }
@@ -26,13 +29,13 @@ export type FlowState = { readonly isBehind: boolean } & (
 
 const PENDING: FlowState = { is: 'pending', isBehind: true };
 
-/** Questions with the same key have the same answer. */
+/** A query to the engine. Queries with the same `key` have the same answer. */
 interface Question<T> {
   readonly key: string;
   readonly ask: (engine: EngineCalls) => Promise<T | 'pending'>;
 }
 
-/** The flow of the last action before the playhead. While a newer one is computed, the former one of that action stays. */
+/** Returns the message flow of the last action before the playhead. While an update is computed, the previous flow of the same action stays. */
 export function useFlow(): FlowState {
   const state = useShown();
   const { scenario, frame, marks, cursor: now, ownWrite, commands } = state;
@@ -83,7 +86,10 @@ function experimentQuestion(
   };
 }
 
-/** The sentence's episode. Where a story's written captions tell its commands, there is none, so the flow asks for its own experiment. */
+/**
+ * Returns the episode that the story's sentence describes, with its experiment. A command that has a written caption has neither, so the
+ * hook finds the episode and requests the experiment itself.
+ */
 function useEpisode({ original, scenario, commands, cursor, episode, experiment }: UiState) {
   const episodes = useMemo(
     () => (original === null || scenario === null ? [] : episodesOf(original, scenario, commands, 0)),
@@ -92,7 +98,7 @@ function useEpisode({ original, scenario, commands, cursor, episode, experiment 
   const now = Math.floor(cursor);
   const scripted = episode === null ? episodeAt(episodes, now) : null;
   const { answer, isDue } = useAnswer(scripted && experimentQuestion(scripted, now), commands);
-  // An imported cluster's clicks have no steps.
+  // Actions on an imported cluster have no narrated steps, and so no flow.
   if (isImported(scenario)) return { episode: null, experiment: null, isAsking: false };
   if (scripted === null) return { episode, experiment, isAsking: false };
   return {
@@ -102,7 +108,10 @@ function useEpisode({ original, scenario, commands, cursor, episode, experiment 
   };
 }
 
-/** The engine's newest answer for a run with these commands. It asks one question at a time, and again while the answer is `pending`. */
+/**
+ * Returns the engine's newest answer to `question` for a run with these commands. Sends one query at a time, and repeats it while the
+ * answer is `pending`.
+ */
 function useAnswer<T>(question: Question<T> | null, commands: UiState['commands']) {
   const { controller, crashed } = usePage();
   const [known, setKnown] = useState<{ key: string; commands: object; answer: T } | null>(null);
@@ -114,7 +123,7 @@ function useAnswer<T>(question: Question<T> | null, commands: UiState['commands'
     isAsking.current = true;
     controller.ask(question.ask).then((answer) => {
       isAsking.current = false;
-      // Null: another run was opened meanwhile, whose question had to wait for this one.
+      // A null answer means that another run was opened meanwhile. Render again to send that run's query, which had to wait.
       if (answer === 'pending' || answer === null) setTurn(turn + 1);
       else setKnown({ key: question.key, commands, answer });
     }, crashed);

@@ -1,4 +1,4 @@
-/** What can be done, and why something cannot. */
+/** English strings for the actions that a user can take, and for why an action is impossible. */
 export const acting = {
   palette: {
     title: 'Commands',
@@ -46,7 +46,7 @@ export const acting = {
     letGo: (words: string) => `Let go: ${words}`,
   },
   offers: {
-    /** For small buttons, by the id of the action or fault. `reconnect` and `speedUp` heal a partition and a slow disk. */
+    /** Labels for small buttons, by the id of the action or fault. `reconnect` and `speedUp` heal a partition and a slow disk. */
     labels: {
       kill: 'Kill',
       restart: 'Restart',

@@ -8,12 +8,12 @@ const noRule = {
   'majority-lost': 'its remedy is an operator’s command, not a rule that can be switched off.',
 } satisfies Partial<Record<StoryId, string>>;
 
-/** The stories that are based on a public report. */
+/** English strings for the stories that are based on a public bug report. */
 export const bugsEn = {
   basedOn: 'based on',
   next: 'Next bug',
   playFixed: 'Play with the fix',
-  /** For a rule that the real systems lack. */
+  /** The button's label if the fix is a rule that the real systems do not have. */
   playOwnFix: 'Play with Raftide’s own fix',
   noBrokenRun: (why: string) => `This bug has no broken run here: ${why}`,
   noRule,

@@ -1,4 +1,4 @@
-/** The captures lane: PD, etcd, captures, changefeeds and the second cluster. */
+/** English strings for the cards of PD, etcd, captures, changefeeds and the downstream cluster. */
 export const captures = {
   lane: {
     links: 'Links',
@@ -26,7 +26,7 @@ export const captures = {
     messages: (count: string) => `${count} message${count === '1' ? '' : 's'}`,
     files: (count: string) => `${count} file${count === '1' ? '' : 's'}`,
     rows: (count: string) => `${count} row${count === '1' ? '' : 's'}`,
-    /** Of all balances in a database that a changefeed keeps up to date. */
+    /** Describes the sum of all bank balances in a database that a changefeed writes to. */
     sum: (sum: string) => `sum ${sum}, as upstream`,
     sumOff: (sum: string, off: string) => `sum ${sum}: off by ${off}`,
     readable: (words: string, isQueue: boolean) =>
@@ -59,6 +59,5 @@ export const captures = {
     initialized: (done: number, all: number) => `${done} of ${all} Regions initialized`,
     notCompared: 'Nothing to compare yet.',
     more: (count: number) => `${count} more`,
-    /** A cause that is a sentence. */
   },
 } as const;

@@ -1,10 +1,10 @@
 import type { SeriesId } from '../../../model/series.ts';
 
-/** `25 and 31 writes`, or nothing without counts. */
+/** Formats counts with their noun, such as `25 and 31 writes`. Returns an empty list if there are no counts. */
 const counted = (counts: readonly number[], noun: string) =>
   counts.length === 0 ? [] : [`${counts.join(' and ')} ${noun}${counts.join() === '1' ? '' : 's'}`];
 
-/** The latency chart and its series. */
+/** English strings for the latency chart and its series. */
 export const charts = {
   latency: {
     choose: 'Curves of the chart',

@@ -1,4 +1,4 @@
-/** Two runs on the same arrivals, side by side. */
+/** English strings for comparing a run with a variant that gets the same client requests. */
 export const compare = {
   compare: {
     open: 'Compare with another run (a variant) …',

@@ -1,4 +1,4 @@
-/** Tide, space-time diagram and heatmap. */
+/** English strings for the resolved-ts view (tide), the space-time diagram and the heat map. */
 export const diagrams = {
   spacetime: {
     all: 'All messages',

@@ -1,7 +1,7 @@
 import type { ToolId } from '../../../scenario/link/viewpoint.ts';
 import { marked } from '../marked.ts';
 
-/** The dock with its tools, the timers, and the wait for a moment. */
+/** English strings for the dock and its tools, for the timers, and for waiting while a run is computed. */
 export const dock = {
   dock: {
     title: 'Tools',

@@ -2,7 +2,10 @@ import { formatTs } from '../../../model/ts.ts';
 import { versionWords } from '../../../model/words/clients.ts';
 import { english } from '../../../model/words/index.ts';
 
-/** What the engine says, in the page's English. Scripts rely on the wording of `english`, so the page's own wording is here. */
+/**
+ * The English text of the engine's statements as the page shows it. Scripts rely on the wording of `english`, so the page's overrides are
+ * here.
+ */
 export const engineEn: typeof english = {
   ...english,
   ...versionWords(formatTs),

@@ -1,6 +1,6 @@
 import type { Area } from '../terms.ts';
 
-/** Dialogs that explain: rules, what is modelled, keys and signs. */
+/** English strings for the explanatory panels and dialogs: the rules, what is modelled, and the keyboard shortcuts and symbols. */
 export const explain = {
   rules: {
     areas: {

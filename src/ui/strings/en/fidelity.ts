@@ -1,4 +1,4 @@
-/** What of the real systems is modelled, what is simplified, and what is left out. The page lists it under `?`. */
+/** English notes on which parts of the real systems are modelled, simplified or left out. The help dialog (`?`) links to them. */
 export const fidelity = {
   fidelityNotes: {
     modelled: {

@@ -1,6 +1,6 @@
 import type { TermId } from '../terms.ts';
 
-/** What each term means. */
+/** The English definition of each glossary term. */
 const meanings: Readonly<Record<TermId, string>> = {
   leader:
     'The one peer of a Raft group that accepts proposals in a term. It appends them to its log and replicates them. An entry is committed once a majority has it on disk. Each term has at most one leader.',

@@ -1,4 +1,4 @@
-/** The dialog of keys and signs. */
+/** English strings for the help dialog of keyboard shortcuts and symbols. */
 export const guide = {
   guide: {
     intro:

@@ -12,7 +12,7 @@ const steps = (done: number, planned: number, isRestart: boolean) =>
   `${count(done)} of ${some(planned, isRestart ? 'store' : 'replica')}`;
 const MIB = 1_048_576;
 
-/** The sentences of an imported cluster's run. */
+/** English sentences that narrate an imported cluster's run. */
 export const imported = {
   imported: {
     newStore: (number: number) => `new store ${number}`,

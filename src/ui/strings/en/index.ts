@@ -40,7 +40,7 @@ import { time } from './time.ts';
 import { touch } from './touch.ts';
 import { transactions } from './transactions.ts';
 
-/** The words of the page that the engine does not say itself, one file for each area. */
+/** All English strings of the page, merged from one file for each area. The text of the engine's statements is separate. */
 export const en = {
   ...acting,
   ...board,

@@ -1,6 +1,6 @@
 import type { FlightFamily } from '../../../model/frame.ts';
 
-/** The cluster map, and the names that its things have everywhere. */
+/** English strings for the cluster map, and the names of stores, Regions and other entities that the whole page uses. */
 export const map = {
   map: {
     families: 'Messages to show',

@@ -2,7 +2,7 @@ import { grouped } from '../../../model/words/amounts.ts';
 
 const rows = (count: number) => `${grouped(count)} ${count === 1 ? 'row' : 'rows'}`;
 
-/** The designs' paths, and the pictures of their mechanisms. */
+/** English strings for the course's paths through the designs, and for the pictures of their mechanisms. */
 export const mechanisms = {
   paths: {
     title: 'How it works',

@@ -1,4 +1,4 @@
-/** The short words of a grouped menu. A line's label and one of its names together say what an action does. */
+/** Short English labels for the grouped menu of actions. A line's label and one of its buttons together say what an action does. */
 export const menu = {
   changefeed: (id: string) => `changefeed ${id}`,
   moveReplica: (store: string) => `Move from ${store} to`,

@@ -2,7 +2,10 @@ import type { MessageFact } from '../../../model/flow.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
-/** What a message carries, by `MessageContent.what`. `{}` stands for what it is about. Any other message is called by its kind. */
+/**
+ * Labels for messages, by `MessageContent.what`. `{}` is replaced by the message's subject. A message that is not listed is labelled by its
+ * kind.
+ */
 const labels: Labels = {
   MsgApp: 'append: {}',
   MsgBroadcast: 'relay: {}',
@@ -70,7 +73,10 @@ const labels: Labels = {
   span: 'span {}',
 };
 
-/** What messages are about: entries, PD's orders, and the states of a span. Anything else keeps its own name. */
+/**
+ * Labels for the subjects of messages: log entries, PD's commands, and the states of a span. A subject that is not listed keeps its own
+ * name.
+ */
 const subjects: Labels = {
   txn: 'transaction',
   Absent: 'absent',
@@ -81,7 +87,7 @@ const subjects: Labels = {
   Stopped: 'stopped',
 };
 
-/** By a timer's kind, or its end. Any other timer is called by its kind. */
+/** Labels for timers, by a timer's kind, with or without its prefix. A timer that is not listed is labelled by its kind. */
 const timers: Labels = {
   'kv-retry': 'retry timer',
   wake: 'backoff',
@@ -102,7 +108,7 @@ const facts: Readonly<Record<MessageFact, string>> = {
 
 const spans = (count: number) => (count === 1 ? 'a span' : `${count} spans`);
 
-/** The labels of messages, and the flow of an action. */
+/** English strings for the labels of messages, and for the sequence diagram of an action. */
 export const messagesEn = {
   labels,
   subjects,

@@ -4,7 +4,7 @@ import { bytes, count, sentenceCase } from '../format.ts';
 const checks = (many: number) => `${many} ${many === 1 ? 'check' : 'checks'}`;
 const times = (many: number) => (many === 1 ? 'once' : `${count(many)} times`);
 
-/** The badge that says how a run has gone, and what differs between two runs. Times are in ms. */
+/** English strings for the badge with a run's result, and for the differences between two runs. Times are in ms. */
 export const outcome = {
   outcome: {
     title: 'How the run has gone',
@@ -77,7 +77,10 @@ export const outcome = {
     more: (many: number) => `${many} more`,
     list: (clauses: readonly string[]) => clauses.join('; '),
     who: { variant: 'The variant', edit: 'From your edit on, it' },
-    /** `pairs` is null where the claim does not rest on repeated runs. */
+    /**
+     * Says that a run is better or worse. `pairs` is the number of pairs of repeated runs that confirm this, or null if the claim needs no
+     * repetition.
+     */
     verdict: (who: string, isWorse: boolean, pairs: number | null, clauses: string, better: string | null) =>
       `${who} is ${isWorse ? 'worse' : 'better'}${pairs === null ? '' : ` in ${pairs} of ${pairs} pairs of runs`}: ${clauses}${better === null ? '' : ` (but ${better})`}.`,
     none: 'No difference beyond chance in service, latency, lag, restarted views or cross-zone traffic.',

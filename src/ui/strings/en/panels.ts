@@ -1,4 +1,4 @@
-/** The panels beside the large pane. */
+/** English strings for the panels, such as the inspector. */
 export const panels = {
   inspector: {
     run: 'About this run',

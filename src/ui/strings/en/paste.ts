@@ -1,4 +1,4 @@
-/** The page around the facts of a real cluster. The facts have their words in `dump/words`. */
+/** English strings for the dialog that reads a real cluster's output. The text of the findings is in `dump/words`. */
 export const paste = {
   paste: {
     intro: 'Paste what you have and get the answers that are in it. Nothing leaves this browser.',

@@ -1,6 +1,6 @@
 const some = (count: number, one: string, many = `${one}s`) => `${count} ${count === 1 ? one : many}`;
 
-/** The labels in the pictures of subjects. */
+/** English labels for the pictures of stories' subjects. */
 export const pictures = {
   pictures: {
     cluster: 'Stores and their replicas',

@@ -3,7 +3,7 @@ import { brief, decimal, seconds } from '../format.ts';
 export const reads = {
   reads: {
     readers: 'Readers',
-    /** Each policy at length, and in a word. */
+    /** The long name of each replica read policy. `short` has the short names. */
     names: {
       leader: 'From the leader',
       follower: 'From a follower',

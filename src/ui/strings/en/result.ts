@@ -16,7 +16,7 @@ const merges = (count: number) => `${spelled(count)} ${count === 1 ? 'merge was'
 const listed = (parts: readonly string[]) =>
   parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
 
-/** More leaders than these are counted, not named. */
+/** The most leaders that a story's result names. If there are more, it gives only their number. */
 export const LEADERS_MAX = 4;
 
 interface Win {
@@ -24,7 +24,7 @@ interface Win {
   readonly term: number;
 }
 
-/** Of the running stores that have replicas. */
+/** The final spread of replicas and leaders, counted over the running stores that have replicas. */
 interface Placement {
   readonly regions: number;
   readonly regionsAtFirst: number;
@@ -34,7 +34,7 @@ interface Placement {
   readonly leaders: Range;
 }
 
-/** The sentence that ends a story, in clauses. */
+/** English clauses from which a story's final sentence is built. */
 export const result = {
   result: {
     title: 'Result',

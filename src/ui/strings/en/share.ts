@@ -1,4 +1,4 @@
-/** What is said of links and files outside the dialog that makes them. */
+/** English strings about links and files that appear outside the Share dialog. */
 export const share = {
   share: {
     open: 'Share and save',

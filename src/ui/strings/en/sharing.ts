@@ -1,4 +1,4 @@
-/** The dialog of links, pictures, films and embed snippets. */
+/** English strings for the Share dialog: links, images, videos and embed snippets. */
 export const sharing = {
   sharing: {
     embedView: 'What the frame shows',

@@ -1,4 +1,4 @@
-/** The frame around the panes, and what is said when something went wrong. */
+/** English strings for the page's frame around the panes, and for its error messages. */
 export const shell = {
   app: {
     name: 'Raftide',

@@ -9,7 +9,7 @@ const MESSAGES: Readonly<Record<string, string>> = {
   MsgTransferLeader: 'take over?',
 };
 
-/** The labels and controls of the story view. */
+/** English labels for the story view and its controls. */
 export const stage = {
   screen: 'Story',
   fullScreen: 'Full screen',
@@ -96,7 +96,7 @@ export const stage = {
       `, and ${keys} ${keys === 1 ? 'key is' : 'keys are'} wrong below the checkpoint`,
     overtakenKeys: (keys: number) =>
       `, ${keys} ${keys === 1 ? 'key' : 'keys'} even further: a scan skipped older versions`,
-    /** What holds the checkpoint now need not have caused the lag so far. */
+    /** Appends what holds the checkpoint back now. It avoids "because", since something else may have caused the lag so far. */
     waitsFor: (cause: string) => `; ${cause}`,
     starting: 'starting',
     startingMeans: ': the changefeed has no checkpoint yet',

@@ -1,6 +1,6 @@
 import { GROUP_NAMES } from '../../../scenario/library/catalogue.ts';
 
-/** The gallery, and telling a run as a story. */
+/** English strings for the gallery of stories, and for writing a run's captions. */
 export const stories = {
   stories: {
     title: 'Lessons and stories',

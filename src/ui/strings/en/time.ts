@@ -1,4 +1,4 @@
-/** Moving in time: the timeline, running until something happens, and what runs faster here. */
+/** English strings for moving in time: the timeline, running until a condition holds, and the timers that are faster than in production. */
 export const time = {
   timeline: {
     back: 'Back',

@@ -20,7 +20,7 @@ const NOUNS: Readonly<Record<string, string>> = {
   MsgTransferLeader: 'transfer message',
 };
 
-/** In the sender's voice. */
+/** Sentences that explain each kind of Raft message, written as if its sender were speaking. */
 const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>> = {
   append,
   broadcast: (message) => `${append(message)} Pass this on in your zone.`,
@@ -45,7 +45,7 @@ const CONTENTS: Readonly<Record<string, (message: RaftMessageContent) => string>
   MsgTransferLeader: () => 'Let us prepare a transfer of leadership.',
 };
 
-/** A touched message, the visitor's own write, and an added store. */
+/** English strings for a message that the user has selected, the user's own write, and an added store. */
 export const touch = {
   arrow: {
     name: (label: string, from: string, to: string) => `${NOUNS[label] ?? label} from ${from} to ${to}`,

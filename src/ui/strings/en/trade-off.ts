@@ -1,13 +1,13 @@
 import { flatWords, pointWords } from '../../../model/words/point.ts';
 
-/** One figure on two lines. `other` is '' where only one has it. */
+/** One metric compared between two lines of a trade-off chart. `other` is '' if only one line has a value. */
 export interface Contrast {
   readonly name: string;
   readonly own: string;
   readonly other: string;
   readonly ownLine: string;
   readonly otherLine: string;
-  /** Of own minus other; 0 within chance. */
+  /** The sign of `own` minus `other`; 0 if the difference is within random variation. */
   readonly sign: number;
 }
 

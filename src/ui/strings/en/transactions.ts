@@ -26,7 +26,7 @@ export const transactions = {
     why: { noClient: 'no client is up' },
     modes: { optimistic: 'optimistic', pessimistic: 'pessimistic' },
     protocols: { onePc: 'one-phase commit', async: 'async commit', twoPc: 'two-phase commit' },
-    /** What a pill says after its name. */
+    /** The states that a transaction's label (pill) shows after the transaction's name. */
     state: {
       of: (name: string, state: string) => `${name}: ${state}`,
       begins: 'begins',
@@ -72,7 +72,7 @@ export const transactions = {
       holds: (owner: string) => `“${owner}” holds`,
       locksHold: 'locks hold',
     },
-    /** A capture's words are choices, the longest first. */
+    /** Notes on how far a transaction's rows have been replicated. A note for a capture is a list of alternatives, the longest first. */
     way: {
       prewritten: (n: number, all: number) => [`has ${some(n, all)}, but no commit yet`, 'no commit yet'],
       committed: (n: number, all: number) => [`has ${some(n, all)}, committed`, 'committed'],
@@ -99,7 +99,7 @@ export const transactions = {
       toCome: 'Still to come',
       after: 'Then',
       ends: { committed: 'committed', aborted: 'rolled back', unknown: 'unknown' },
-      /** Each step's name, and where its time goes. */
+      /** For each step of a transaction, its name and a note on where its time is spent. */
       steps: {
         earlier: ['earlier tries', 'rolled back'],
         'start-ts': ['start ts', 'PD'],

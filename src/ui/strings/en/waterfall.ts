@@ -9,7 +9,7 @@ const OPS: Readonly<Record<WriteOp, string>> = {
   txn: 'transaction',
 };
 
-/** Where the time of a write or a lag went. The engine's causes are in the present tense, and so are these sentences. */
+/** English sentences on where the time of a write or a lag went. They are in the present tense, to match the engine's causes. */
 export const waterfall = {
   missing: 'The run has not made this write. It comes later, or an action has changed the run.',
   subject: (op: WriteOp, key: string | null) =>

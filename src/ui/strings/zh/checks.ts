@@ -1,4 +1,4 @@
-/** 检查的标题，按 id。 */
+/** The Chinese title of each check, by the check's id. */
 export const CHECKS_ZH: Readonly<Record<string, string>> = {
   'election-safety': '选举安全性',
   'ddl-order': 'DDL 与行变更按顺序同步',

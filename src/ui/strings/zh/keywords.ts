@@ -1,6 +1,6 @@
-/** What TiDB's Chinese community calls the keywords of `scenario/library/keywords.ts`. The search finds a part of a name too. */
+/** The names that TiDB's Chinese community uses for the keywords of `scenario/library/keywords.ts`. The search also matches part of a name. */
 export const KEYWORDS_ZH: Readonly<Record<string, readonly string[]>> = {
-  // Raft and Regions
+  // Keywords about Raft and Regions.
   'leader election': ['选主', 'leader 选举'],
   'leader transfer': ['切主', 'leader 切换'],
   failover: ['故障转移', '故障切换'],
@@ -40,7 +40,7 @@ export const KEYWORDS_ZH: Readonly<Record<string, readonly string[]>> = {
   'massive Regions': ['海量 Region'],
   scalability: ['大规模集群', '扩展性'],
 
-  // Timestamps
+  // Keywords about timestamps.
   TSO: ['授时'],
   'clock skew': ['时钟偏移', '时钟不同步'],
   'clock drift': ['时钟漂移'],
@@ -48,7 +48,7 @@ export const KEYWORDS_ZH: Readonly<Record<string, readonly string[]>> = {
   'hybrid logical clock': ['混合逻辑时钟'],
   causality: ['因果一致性'],
 
-  // Transactions
+  // Keywords about transactions.
   'two-phase commit': ['两阶段提交', '二阶段提交', '分布式事务'],
   'one-phase commit': ['一阶段提交'],
   'snapshot isolation': ['快照隔离'],
@@ -65,7 +65,7 @@ export const KEYWORDS_ZH: Readonly<Record<string, readonly string[]>> = {
   GC: ['垃圾回收'],
   'safe point': ['安全点'],
 
-  // Changefeeds
+  // Keywords about changefeeds.
   TiCDC: ['同步任务', '数据同步', '增量同步'],
   'replication lag': ['同步延迟', '复制延迟'],
   'changefeed lag': ['同步延迟'],
@@ -100,7 +100,7 @@ export const KEYWORDS_ZH: Readonly<Record<string, readonly string[]>> = {
   'RENAME TABLE': ['重命名表', '改表名'],
   'table filter': ['表过滤'],
 
-  // Disaster recovery
+  // Keywords about disaster recovery.
   DR: ['容灾', '灾备', '灾难恢复'],
   inconsistency: ['数据不一致', '上下游不一致'],
   'sync-diff-inspector': ['数据校验', '一致性校验'],
@@ -110,7 +110,7 @@ export const KEYWORDS_ZH: Readonly<Record<string, readonly string[]>> = {
   BR: ['备份恢复', '备份与恢复'],
   'data migration': ['数据迁移'],
 
-  // Zones
+  // Keywords about availability zones.
   'cross-AZ traffic': ['跨机房流量', '跨可用区流量'],
   'data transfer cost': ['流量费用', '流量成本'],
   bandwidth: ['带宽'],
@@ -122,7 +122,7 @@ export const KEYWORDS_ZH: Readonly<Record<string, readonly string[]>> = {
   'stale read': ['历史读', '读历史数据'],
   'closest-replicas': ['就近读取'],
 
-  // Streaming and chaos
+  // Keywords about stream processing and chaos testing.
   'materialized view': ['物化视图'],
   'stream processing': ['流处理', '流计算'],
   'barrier alignment': ['barrier 对齐'],

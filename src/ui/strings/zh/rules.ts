@@ -1,4 +1,4 @@
-/** 规则，按 id。 */
+/** The Chinese description of each protocol rule, by the rule's id. */
 export const RULES_ZH: Readonly<Record<string, string>> = {
   'R-TSO-SYNC-FIRST': '新的 PD leader 必须先读取上一任 leader 持久化的时间戳上限，才能分配时间戳。',
   'R-TSO-CLEAR': 'PD 成员不再是 leader 时，必须清空内存中的时间戳。',

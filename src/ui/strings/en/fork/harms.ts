@@ -2,7 +2,7 @@ import { formatDuration } from '../../../../model/time.ts';
 import { when, type Case } from '../../../../model/words/violations/cases.ts';
 import type { Names } from '../../fork-words.ts';
 
-/** Plainer words for the violations whose own report is written for the log. */
+/** Plainer English sentences for the violations whose standard message is written for the log. */
 export const harms: readonly Case<(names: Names) => string>[] = [
   when(
     ['linearizability.read'],

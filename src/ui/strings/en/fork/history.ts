@@ -1,6 +1,6 @@
 import type { HistoryWords } from '../../fork-words.ts';
 
-/** The few words on a history's bars, marks and arrows. The whole sentence stands above each step. */
+/** The short English labels on the bars, marks and arrows of a history diagram. Each step's full sentence is shown above the diagram. */
 export const history: HistoryWords = {
   bars: {
     leads: ({ region, term }) => `leads Region ${region}, term ${term}`,

@@ -3,7 +3,7 @@ import { harms } from './harms.ts';
 import { history } from './history.ts';
 import { lapses } from './lapses.ts';
 
-/** "Why it broke". These words load with their screen. */
+/** English strings for the "Why it broke" screen. They are loaded together with that screen. */
 export const forkEn = {
   events,
   harms,

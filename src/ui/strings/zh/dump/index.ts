@@ -9,7 +9,7 @@ import { planZh } from './plan.ts';
 import { schedulingZh } from './scheduling.ts';
 import { textsZh } from './texts.ts';
 
-/** Chinese for the facts of a real cluster. It is fetched with their page. */
+/** Chinese text for the findings about an imported cluster. It is loaded with the dialog that shows them. */
 export const importedZh: Words = {
   ...textsZh,
   ...planZh,

@@ -14,7 +14,10 @@ import { ticdc } from './ticdc.ts';
 import { ticdcReplay } from './ticdc-replay.ts';
 import { undo } from './undo.ts';
 
-/** Each stop's caption, and then its switches' labels or its button, by the stop's id. An answer has the key `<id>/<kind>`. */
+/**
+ * A lesson's Chinese texts, by the id of each stop: its caption, then its switches' labels or its button's label. An answer has the key
+ * `<id>/<kind>`.
+ */
 type Translated = Readonly<Record<string, readonly string[]>>;
 
 const STOPS: Readonly<Record<PathId, Translated>> = {
@@ -39,7 +42,7 @@ function pairsOf(stops: readonly Stop[], chinese: Translated) {
   ]);
 }
 
-/** The Chinese of each English text of a built-in lesson. */
+/** Maps each English text of the built-in lessons to its Chinese translation. */
 export const LESSONS_ZH: ReadonlyMap<string | undefined, string | undefined> = new Map([
   ...PATH_IDS.flatMap((path) => PATHS[path].flatMap(({ stops }) => pairsOf(stops, STOPS[path]))),
   ...PATHS.basics.flatMap((step) =>

@@ -15,7 +15,7 @@ import { targetLines } from './target.ts';
 import { txnLines } from './txn.ts';
 import { streamLinesZh } from './streaming.ts';
 
-/** Chinese for every kind of event. */
+/** The Chinese log line for every kind of trace event. */
 export const chineseLines: LinesFor<TraceKind> = {
   ...processLines,
   ...raftLines,

@@ -19,7 +19,7 @@ export const regionLines: LinesFor<RegionEvent['kind']> = {
     `Region ${region}：store ${store} 回滚与 Region ${target} 的合并，重新接受写入`,
 };
 
-/** 其后是范围。 */
+/** The Chinese phrase for each change of a Region. The Region's key range is printed after the phrase. */
 const CHANGES: Readonly<Record<RegionChange, string>> = {
   bootstrap: '完成初始化，范围为',
   split: 'apply 分裂，范围缩小为',

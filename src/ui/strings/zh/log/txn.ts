@@ -53,7 +53,7 @@ export const txnLines: LinesFor<TxnEvent['kind']> = {
     `Region ${region}：store ${store} 拒绝请求 ${request}：${error}`,
 };
 
-/** 锁所属事务的结局。 */
+/** Says in Chinese whether a lock's transaction was committed or rolled back. */
 export function fate(commitTs: Ts): string {
   return commitTs === TS_ZERO ? '已回滚' : `已在 ${formatTs(commitTs)} 提交`;
 }

@@ -7,7 +7,7 @@ import { marked } from '../../marked.ts';
 const value = (text: string | null, other: string | null = null): string =>
   text === null ? '空' : `“${withoutPadding(text, [other])}”`;
 
-/** The sentences that name a key. */
+/** The Chinese descriptions of those violations whose sentence names a key. `key` formats the key. */
 const ofKeys = (key: (key: string) => string): readonly Case<string>[] => [
   when(
     ['linearizability.read'],

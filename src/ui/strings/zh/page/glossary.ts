@@ -1,6 +1,6 @@
 import type { TermId } from '../../terms.ts';
 
-/** 每个术语的含义。 */
+/** The Chinese definition of each glossary term. */
 const meanings: Readonly<Record<TermId, string>> = {
   leader:
     'Raft 组中负责接收提议的 peer。leader 将提议追加到日志并复制给其他副本，多数派落盘后日志即提交。每个任期最多有一个 leader。',

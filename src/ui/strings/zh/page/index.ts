@@ -39,7 +39,7 @@ import { layouts } from './layouts.ts';
 import { touch } from './touch.ts';
 import { transactions } from './transactions.ts';
 
-/** 页面的简体中文。Terms that the field says in English (Region, leader, resolved ts …) stay as they are. */
+/** The page's strings in Simplified Chinese. Terms that Chinese engineers use in English (Region, leader, resolved ts …) are not translated. */
 export const zh: Strings = {
   ...shell,
   ...map,

@@ -6,7 +6,10 @@ import { STORIES_ZH } from './index.ts';
 
 const CHINESE = /[\u4e00-\u9fff]/u;
 
-/** No command updates the hashes, so that whoever changes the English has to open the Chinese. */
+/**
+ * Each translation stores a hash of its English text. No command updates the hashes, so whoever changes the English has to open the
+ * Chinese.
+ */
 test.each(Object.entries(STORIES_ZH))('the Chinese of %s translates its present English', (id, zh) => {
   const { title, shows, beats } = must(libraryDoc(id), id);
   const english = [title, shows, ...beats.map(({ caption }) => caption)];

@@ -15,7 +15,7 @@ import { ZONES } from './zones.ts';
 import type { StoryWords } from './words.ts';
 import { STREAMING } from './streaming.ts';
 
-/** 故事，按 id；每个书架一个文件。 */
+/** The Chinese text of each story, by the story's id. Each section of the library has its own file. */
 export const STORIES_ZH: Readonly<Record<StoryId, StoryWords>> = {
   ...CAPTURE,
   ...DISASTERS,

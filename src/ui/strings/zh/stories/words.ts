@@ -1,14 +1,20 @@
 import type { StoryId } from '../../../../scenario/library/catalogue.ts';
 
 export interface StoryWords {
-  /** 所译英文（标题、简介和字幕）的哈希。英文改动后，`index.test.ts` 会给出新值。 */
+  /**
+   * A hash of the English title, summary and captions that were translated. After the English changes, `index.test.ts` prints the new
+   * value.
+   */
   readonly english: string;
   readonly title: string;
-  /** 它展示什么，不含关于慢时钟的那句。 */
+  /** The story's translated summary. */
   readonly shows: string;
-  /** 字幕，按 beat 的 id。 */
+  /** The story's translated captions, by the id of each `Beat`. */
   readonly beats: Readonly<Record<string, string>>;
 }
 
-/** 一个文件里的故事。用 `satisfies` 保留它的键，`index.ts` 才能查出缺少的故事。 */
+/**
+ * The translated stories of one file. Use it with `satisfies`, which keeps the keys, so that the type check of `index.ts` finds a missing
+ * story.
+ */
 export type SomeStories = Partial<Record<StoryId, StoryWords>>;

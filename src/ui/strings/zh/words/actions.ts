@@ -13,7 +13,7 @@ const REPLICAS: Readonly<Record<ReadPolicy['replicaRead'], string>> = {
   learner: '从 learner ',
 };
 
-/** What is done to a run. */
+/** Chinese descriptions of the actions that can be done to a run. */
 export const actionsZh: WordsFor<ActionSentences> = {
   'do.split-region': (region, key) => `在 ${JSON.stringify(key)} 处分裂 Region ${region}`,
   'do.split-region-in-the-middle': (region) => `从数据中间分裂 Region ${region}`,

@@ -10,7 +10,7 @@ export const WAYS: Readonly<Record<ReadWay, string>> = {
   stale: 'Stale Read',
 };
 
-/** What clients are told. */
+/** The Chinese names of the commit protocols. */
 export const PROTOCOLS = { onePc: '一阶段提交', async: '异步提交', twoPc: '两阶段提交' } as const;
 
 export const clientsZh: WordsFor<ClientSentences> = {

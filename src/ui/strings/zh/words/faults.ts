@@ -2,7 +2,7 @@ import { formatDuration } from '../../../../model/time.ts';
 import type { FaultSentences, Ways } from '../../../../model/words/faults.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
-/** 故障的作用。 */
+/** The Chinese names of the kinds of write that a fault can affect. */
 const WRITES = { all: '写入', rows: '行的写入', 'schema-changes': '表结构变更', metadata: '元数据的写入' };
 
 export const faultsZh: WordsFor<FaultSentences> = {

@@ -3,7 +3,7 @@ import { formatTs } from '../../../../model/ts.ts';
 import type { HeldSentences } from '../../../../model/words/held.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
-/** What holds a resolved ts or a checkpoint back. */
+/** Chinese text for the reasons why a resolved ts or a checkpoint does not advance. */
 export const heldZh: WordsFor<HeldSentences> = {
   'held.no-leader': '没有 leader',
   'held.waits-for-snapshot': (sinceUs) => `已等待快照 ${formatDuration(sinceUs)}`,

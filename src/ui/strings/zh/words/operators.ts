@@ -5,7 +5,7 @@ import type {
 } from '../../../../model/words/operators.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
-/** What PD's operators do, and why they are cancelled. */
+/** Chinese text for what PD's operators do, and for why they are cancelled. */
 export const operatorsZh: WordsFor<OperatorSentences & CancelSentences & RecoverySentences> = {
   'recovery.begun': (stores) => `已开始：放弃 store ${stores}，其余 store 上报各自的副本`,
   'recovery.forced': (regions) => `Region ${regions} 已失去多数派：强制日志最新的幸存副本成为 leader`,

@@ -2,7 +2,7 @@ import { formatDuration } from '../../../../model/time.ts';
 import type { RestSentences } from '../../../../model/words/rests.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
-/** Why PD leaves things as they are. */
+/** Chinese text for the reasons why a PD scheduler is idle. */
 export const restsZh: WordsFor<RestSentences> = {
   'rest.off': (name) => `${name} 已关闭`,
   'rest.busy': (region) => `Region ${region} 有 operator 正在进行`,

@@ -3,7 +3,7 @@ import { formatTs } from '../../../../model/ts.ts';
 import type { ServerSentences } from '../../../../model/words/servers.ts';
 import type { WordsFor } from '../../../../model/words/statement.ts';
 
-/** Why something happened inside a server or between two. */
+/** Chinese text for the reasons of events inside a server or between two servers, such as a lost message. */
 export const serversZh: WordsFor<ServerSentences> = {
   'loss.backlog-full': '等待队列已满',
   'loss.sender-down': '发送方在送达前宕机',

@@ -1,7 +1,7 @@
 import type { WordsFor } from '../../../../model/words/statement.ts';
 import type { WorkloadSentences, YcsbMix } from '../../../../model/words/workloads.ts';
 
-/** 负载做什么。 */
+/** Chinese descriptions of the workloads. */
 export const workloadsZh: WordsFor<WorkloadSentences> = {
   'workload.bank': (threads, accounts, transfers, sums) =>
     `${threads} 个线程，${accounts} 个账户：${transfers} % 转账，${sums} % 求总和`,
