@@ -14,7 +14,10 @@ export function candidateRules(rules: RuleSet, check: string): string[] {
     .map(({ id }) => id);
 }
 
-/** The rules that prevent a harm together, of `rules` that each fail to do so alone. Empty if it comes with all of them, too. */
+/**
+ * Returns the rules that only together prevent a violation, out of `rules` that each fail to prevent it alone. Empty if the violation
+ * occurs even with all of them on.
+ */
 export function* neededTogether(
   rules: readonly string[],
   prevents: (rules: readonly string[]) => Work<boolean>,

@@ -9,7 +9,7 @@ import { ofKind, type Shown } from './lookups.ts';
 const TOGETHER_MAX = 3;
 const PLAIN = { isStep: false, healedAt: null, appliedAt: null, messages: [] };
 
-/** Puts the chosen events on cards, and joins those by the messages between them. */
+/** Builds the cards of an explanation from the chosen events, and the arrows for the messages between the cards. */
 export function cardsOf(
   { broken: { records, items }, step }: Found,
   { history, instead }: Chosen,
@@ -31,7 +31,7 @@ export function cardsOf(
     if (from >= 0 && messages.length > 0) arrows.push({ from, to, messages });
     return { ...card, messages };
   });
-  // A capture acts on a resolved ts only at its next tick, so no chain of causes has that message.
+  // A capture acts on a resolved ts only at its next tick, so that message is in no chain of causes and must be matched by its value.
   for (const [from, item] of sources.entries())
     for (const message of messagesFrom(items, item).filter(({ kind }) => kind === 'cdc.resolved')) {
       const to = cards.findIndex(

@@ -6,18 +6,21 @@ import type { Found } from './search.ts';
 import { namedWrite, ofKind, type Shown } from './lookups.ts';
 import { witnessesOf } from './witnesses.ts';
 
-/** The rule's step is one of them. */
+/** The maximum number of cards in an explanation, including the card of the rule's step. */
 const CARDS_MAX = 6;
 
 export const FAULTS: readonly CardKind[] = ['fault.began', 'process.crashed', 'process.paused'];
 
 export interface Chosen {
-  /** In the order of the run. Those of the rule's step share its card. */
+  /** The chosen events of the run without the rule, in trace order. Events of the rule's step share one card. */
   readonly history: readonly Shown[];
   readonly instead: readonly Shown[];
 }
 
-/** The events that explain a violation: first those that it speaks of, then those that concern the rule, then the faults that it needs. */
+/**
+ * Chooses the events that explain a violation: first those that the violation names, then those that concern the rule, then the faults that
+ * it needs.
+ */
 export function choose(
   { broken, step, saved }: Found,
   origin: Harm,
@@ -41,7 +44,7 @@ export function choose(
     const cards = [...chosen].filter((each) => !isOfStep(each)).length + Number(step !== null);
     if (record !== undefined && (isOfStep(record) || cards < CARDS_MAX)) chosen.add(record);
   };
-  /** The most relevant. Among equals the nearest wins, which `records` has first. */
+  /** Returns the most relevant record of these kinds. `records` is ordered nearest first, so the nearest wins a tie. */
   const best = (records: readonly TraceRecord[], kinds: readonly CardKind[]) => {
     const score = (record: Shown) => relevance(record) + (isOfStep(record) ? OF_STEP : 0);
     return records
@@ -74,7 +77,7 @@ export function choose(
   return { history: inOrder(chosen), instead: inOrder(instead) };
 }
 
-/** The records before a violation. */
+/** Returns the trace records that precede a violation. */
 export function pastOf(records: readonly TraceRecord[], { at, check }: Harm): readonly TraceRecord[] {
   const end = records.findIndex(
     ({ at: when, event }) => when === at && event.kind === 'check.violated' && event.check === check,
@@ -82,7 +85,7 @@ export function pastOf(records: readonly TraceRecord[], { at, check }: Harm): re
   return records.slice(0, end);
 }
 
-/** What the harmed read finds in the other run, if that is something else. */
+/** Returns the answer to the wrong read in the run with the rule, if that answer has a different value. */
 function sameRead(evidence: readonly Shown[], records: readonly TraceRecord[]): Shown | undefined {
   const read = ofKind(evidence, 'client.acked').find(({ event }) => event.op === 'get')?.event;
   return ofKind(records, 'client.acked').find(

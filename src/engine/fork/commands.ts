@@ -6,7 +6,7 @@ import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 import { ofKind } from './lookups.ts';
 
-/** What a command does by itself, at its own moment. */
+/** The kinds of events that a command produces directly, at the time of the command. */
 const DIRECT: readonly TraceKind[] = [
   'fault.began',
   'process.crashed',
@@ -15,10 +15,13 @@ const DIRECT: readonly TraceKind[] = [
   'process.started',
 ];
 
-/** These stop several processes, so a card with a crash does not show what they do. */
+/** Commands that stop several processes, so that a card with one crash does not show all that they do. */
 const OF_MANY = new Set<ScenarioCommand['do'] | undefined>(['killAz', 'disaster', 'rollingRestart']);
 
-/** The records without the faults, stops and starts of those commands that the harm can do without, so that no card shows them. */
+/**
+ * Returns the records without the faults, stops and starts of commands that the violation does not need, so that no card shows those
+ * events.
+ */
 export function withoutNeedless(
   records: readonly TraceRecord[],
   commands: readonly ScenarioCommand[],
@@ -31,7 +34,7 @@ export function withoutNeedless(
   });
 }
 
-/** The places of the needed commands that no card shows. */
+/** Returns the indexes of the needed commands that no card shows. */
 export function commandsOffCards(
   cards: readonly Card[],
   records: readonly TraceRecord[],
@@ -51,7 +54,10 @@ export function commandsOffCards(
   return kept.filter((place) => !isOnCard(place) && !hasResultOnCard(commands[place]));
 }
 
-/** The places of the commands whose schema changes commit in `some` of a run's records. Those of one table commit in order. */
+/**
+ * Returns the indexes of the commands whose schema changes commit in `some`, a part of `records`. The changes of one table commit in the
+ * order of their commands.
+ */
 export function schemaCommandsOf(
   some: readonly TraceRecord[],
   records: readonly TraceRecord[],
@@ -87,7 +93,7 @@ function isResultOf(command: ScenarioCommand, event: CardEvent, at: SimTime): bo
   }
 }
 
-/** Finds the place of the command that has brought a record about directly. */
+/** Returns a function that gives the index of the command that directly produced a record, or undefined. */
 function commandsBehind(records: readonly TraceRecord[], commands: readonly ScenarioCommand[]) {
   const places = new Map(
     records.flatMap(({ item, event }) =>
@@ -96,7 +102,7 @@ function commandsBehind(records: readonly TraceRecord[], commands: readonly Scen
   );
   return ({ at, item, event }: TraceRecord): number | undefined => {
     if (!DIRECT.includes(event.kind)) return undefined;
-    // A process starts in a queue item of its own.
+    // A process starts in a queue item of its own, so a restart command is matched by time and process.
     const restart = commands.findIndex(
       (each) =>
         each.at === at &&

@@ -1,16 +1,16 @@
 import type { CardKind } from '../../model/fork.ts';
 
-/** The kinds of events that explain a rule, beside those that its violation speaks of. A kind that is listed twice gives two events. */
+/** The kinds of events that explain a rule, besides the events that its violation names. A kind that is listed twice yields two events. */
 export interface Concerns {
-  /** In the rule's step, or before it. */
+  /** Kinds of events to show from the rule's step or from before it. */
   readonly before?: readonly CardKind[];
-  /** Between the step and the harm. */
+  /** Kinds of events to show from between the rule's step and the violation. */
   readonly after?: readonly CardKind[];
-  /** What shows the rule at work, in the run that has it. */
+  /** The kind of event that shows the rule working, in the run with the rule on. */
   readonly instead?: CardKind;
 }
 
-/** These describe rules, not stories: they apply to any run without the rule. */
+/** The events to show for each rule, by rule id. They describe rules, not stories, so they apply to any run without the rule. */
 export const CONCERNS: Readonly<Record<string, Concerns>> = {
   'R-TSO-SYNC-FIRST': { after: ['pd.elected', 'pd.elected'] },
   'R-TSO-CLEAR': { before: ['pd.stepped-down'], after: ['pd.elected', 'pd.elected'] },

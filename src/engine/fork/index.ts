@@ -16,16 +16,16 @@ export { findRule, judgeRule } from './rule.ts';
 export type { Work } from './work.ts';
 
 export interface Failure {
-  /** A run without the rule. */
+  /** The scenario of the run with the rule off. */
   readonly scenario: ScenarioDoc;
-  /** Null if no rule prevents the harm. */
+  /** The id of the rule that is off; null if no rule prevents the violation. */
   readonly rule: string | null;
   readonly harm: Harm;
-  /** All of the run, up to the harm. */
+  /** All violations of the run, up to the one that is explained. */
   readonly violations: readonly Harm[];
 }
 
-/** Finds by experiment why a run fails: the step at which the rule matters, and the commands that the failure needs. */
+/** Finds out why a run fails, by running variations of it: the step at which the rule matters, and the commands that the failure needs. */
 export function* findFork({ scenario, rule, harm, violations }: Failure): Work<Fork> {
   const origin = originOf(harm, violations);
   const search =

@@ -2,12 +2,15 @@ import type { SentMessage } from '../../model/fork.ts';
 import type { Handled } from './recording.ts';
 
 const HOPS_MAX = 12;
-/** A store sets a timer this short to batch its work. */
+/** A timer up to this long is a store batching its work, so a chain of causes continues through it. */
 const POLL_US = 1_000;
-/** A request and its reply. Longer chains explain nothing. */
+/** A chain of messages is cut after a request and its reply, since longer chains explain nothing. */
 const MESSAGES_MAX = 2;
 
-/** The messages that led to a queue item, oldest first, back to the nearest of `sources`. `source` is −1 if they reach none. */
+/**
+ * Returns the messages that led to the queue item `last`, oldest first, back to the nearest item in `sources`. `source` is that item's
+ * index, or −1 if the chain reaches none.
+ */
 export function messagesTo(
   items: ReadonlyMap<number, Handled>,
   last: number,
@@ -17,10 +20,11 @@ export function messagesTo(
   let item = items.get(last);
   for (let hops = 0; item !== undefined && hops < HOPS_MAX; hops++) {
     const cause = items.get(item.cause);
-    // A longer timer only follows its cause in time, and so does work that stood behind it in a queue.
+    // The chain ends at a long timer, and at work that only queued behind its predecessor: both follow their cause in time, but are not
+    // caused by it.
     if ((item.isTimer && item.at - (cause?.at ?? 0) > POLL_US) || (item.lane && item.lane === cause?.lane))
       break;
-    // A broken connection is caused by a message that never arrived.
+    // The chain also ends at a broken connection, whose cause is a message that never arrived.
     if (cause !== undefined && cause.by !== (item.message?.from ?? item.by)) break;
     if (item.message !== null) {
       if (messages.length === MESSAGES_MAX) break;
@@ -32,7 +36,7 @@ export function messagesTo(
   return { source: -1, messages };
 }
 
-/** What a queue item has sent. */
+/** Returns the delivered messages that a queue item sent. */
 export function messagesFrom(items: ReadonlyMap<number, Handled>, source: number): readonly SentMessage[] {
   return [...items.values()].flatMap(({ cause, message, by, at }) =>
     cause === source && message !== null ? { ...message, to: by, at } : [],

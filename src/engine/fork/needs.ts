@@ -11,15 +11,15 @@ import type { Work } from './work.ts';
 const NO_PRINT = { steps: 0, digits: [] };
 
 export interface Needs {
-  /** The harm still comes with only these commands, by their places in the document. */
+  /** The indexes of the document's commands that suffice to reproduce the violation. */
   readonly kept: readonly number[];
-  /** It does not come without any one of them. False if the search has reached its bound first. */
+  /** True if leaving out any one of the kept commands avoids the violation. False if the search reached its bound first. */
   readonly isProved: boolean;
 }
 
 /**
- * Finds the commands that a harm needs. The hunt's shrinker chooses which to leave out, and trials tell it whether the same failure still
- * comes. The cards show what the commands at the places `witnessed` did, so a failure without one of those is another.
+ * Finds the commands that a violation needs. The hunt's shrinker chooses which to leave out, and `retry` reports whether the same failure
+ * still occurs. The commands at the indexes `witnessed` are always kept, because the cards show their results.
  */
 export function* findNeeds(
   scenario: ScenarioDoc,
@@ -30,8 +30,8 @@ export function* findNeeds(
   const { at, check, says } = harm;
   const places = scenario.commands.flatMap((each, i) => (each.at <= at && !isContinuation(each) ? i : []));
   const ends = endsOf(scenario.commands).filter((_, i) => places.includes(i));
-  // Without its continuation a run has another load, and without the later commands it may end before the harm.
-  // Those are put off until after a trial, so that none stands in for a command that is left out.
+  // Continuations and later commands stay: without a continuation the load differs, and without later commands the run may end before the
+  // violation. Later commands are delayed until after a trial, so that none can substitute for a command that is left out.
   const fixed = scenario.commands
     .filter((_, i) => !places.includes(i))
     .map((each) =>

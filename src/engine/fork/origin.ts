@@ -1,7 +1,7 @@
 import type { Harm } from '../../model/fork.ts';
 import { witnessesOf } from './witnesses.ts';
 
-/** These compare whole tables, long after the event that spoiled them. */
+/** The violations that compare whole tables, and so are reported long after the event that caused them. */
 const OF_TOTALS = [
   'downstream-equality.',
   'target-contents.differs',
@@ -10,7 +10,10 @@ const OF_TOTALS = [
   'point-in-time.',
 ];
 
-/** The violation whose history is drawn: the first of the harm's kind, or an earlier one that names the single write behind it. */
+/**
+ * Returns the violation to explain: the first of the same check, or, if that compares whole tables, an earlier one that names the single
+ * write behind it.
+ */
 export function originOf(harm: Harm, violations: readonly Harm[]): Harm {
   const first = violations.find(({ check }) => check === harm.check) ?? harm;
   if (!OF_TOTALS.some((start) => harm.says[0].startsWith(start))) return first;
@@ -18,7 +21,10 @@ export function originOf(harm: Harm, violations: readonly Harm[]): Harm {
   return earlier.find(({ check }) => check === 'checkpoint-soundness') ?? earlier[0] ?? first;
 }
 
-/** The checks that must hold for the harm to count as prevented. A committed entry is lost even where no store goes on to apply another. */
+/**
+ * Returns the checks that must hold for a violation to count as prevented. Diverged logs add `leader-completeness`, since a committed entry
+ * is lost even if no store goes on to apply another.
+ */
 export function checksOf(origin: Harm, harm: Harm): readonly string[] {
   return [
     origin.check,

@@ -8,29 +8,29 @@ import type { RaftBatch } from '../../systems/tikv/msg.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
 import type { Trial } from './trial.ts';
 
-/** A queue item that was handled. */
+/** A queue item that the simulator has handled, with its cause. */
 export interface Handled {
   readonly cause: number;
   readonly at: SimTime;
   readonly by: ProcessId;
   readonly isTimer: boolean;
-  /** The lane or disk whose work it was; otherwise empty. */
+  /** The thread (lane) or disk that did this work; '' for other items. */
   readonly lane: string;
   readonly message: Omit<SentMessage, 'to' | 'at'> | null;
 }
 
-/** A step in which a process consulted the rule. */
+/** A simulation step in which a process checked whether the rule is on. */
 export interface Consultation {
   readonly step: number;
   readonly at: SimTime;
   readonly by: ProcessId;
-  /** Its queue item or command, as records name it. */
+  /** The step's queue item or command, as in `TraceRecord.item`. */
   readonly item: number;
-  /** The number of records before it. */
+  /** The number of trace records before the step. */
   readonly n: number;
 }
 
-/** From `at` on, a store would answer reads of a Region alone up to `until`. */
+/** A change of a leader lease: from `at` on, the store would serve local reads of the Region up to `until`. */
 export interface LeaseChange {
   readonly at: SimTime;
   readonly by: ProcessId;
@@ -39,10 +39,10 @@ export interface LeaseChange {
   readonly until: SimTime;
 }
 
-/** Of a run that is longer than this, the older half of the records and items is dropped. */
+/** When a recording has more records or items than this, it drops the older half. */
 const KEPT_MAX = 400_000;
 
-/** What a trial does from now until a moment. */
+/** Records a trial's trace, queue items and rule checks, from now until a given time. */
 export class Recording {
   readonly records: TraceRecord[] = [];
   items = new Map<number, Handled>();
@@ -51,7 +51,7 @@ export class Recording {
   readonly leases: LeaseChange[] = [];
   private readonly leased = new Map<ProcessId, ReadonlyMap<RegionId, SimTime>>();
 
-  /** The trace has no record of a lease. With `probesLeases`, each store is asked after each of its items. */
+  /** The trace has no record of a leader lease, so with `probesLeases` each store is asked for its leases after each of its queue items. */
   constructor(trial: Trial, until: SimTime, probesLeases = false) {
     const { run } = trial;
     const { world } = run;
@@ -79,7 +79,7 @@ export class Recording {
         if (wasConsulted) this.consultations.push({ step, at, by: next.to, item: next.seq, n });
       } else if (wasConsulted && world.traceLength > n) {
         const { item = 0 } = this.records.at(-1) ?? {};
-        // A command, such as a restart, leaves work for the process that it acts on.
+        // A command, such as a restart, has no process of its own. The process that it acts on is the owner of the next queue item.
         this.consultations.push({ step, at, by: world.nextItem()?.to ?? '', item, n });
       }
       [next, handled, n] = [world.nextItem(), world.handled, world.traceLength];

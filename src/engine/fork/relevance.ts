@@ -2,7 +2,7 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Shown } from './lookups.ts';
 
-/** The fields that tie events together, by weight: a transaction or a key says more than a Region. */
+/** The fields that relate two events, with their weights: a shared transaction or key counts more than a shared Region. */
 const TIES: readonly (readonly [weight: number, ...fields: string[]])[] = [
   [16, 'startTs', 'lockTs'],
   [8, 'key', 'keys'],
@@ -17,10 +17,10 @@ const KEYS = ['key', 'keys'];
 const STAMPS = ['startTs', 'lockTs', 'ts', 'sourceTs'];
 const REGIONS = ['region', 'regions', 'source', 'target', 'newRegion'];
 
-/** An event of the rule's step gives way only to one of the harmed key, timestamp or transaction. */
+/** The bonus for an event of the rule's step. Only an event about the violation's key, timestamp or transaction outweighs it. */
 export const OF_STEP = 7;
 
-/** Of these, the newest matters, whoever it happened to. */
+/** Changes of leadership. The newest one matters whichever process it happened to, so the rule's process gets no bonus. */
 const HANDOVERS: readonly string[] = [
   'raft.role-changed',
   'pd.elected',
@@ -32,7 +32,7 @@ function valuesOf(event: TraceRecord['event'], fields: readonly string[]): unkno
   return fields.flatMap((field) => (event as Record<string, unknown>)[field] || []);
 }
 
-/** The processes that an event happens to. The first is its lane. */
+/** Returns the processes that an event happens to. The event is drawn on the lane of the first. */
 export function processesOf({ by, event }: Pick<Shown, 'by' | 'event'>): readonly ProcessId[] {
   if (event.kind !== 'fault.began') return [by === '' && 'process' in event ? event.process : by];
   const [name, first, second] = event.says;
@@ -42,10 +42,13 @@ export function processesOf({ by, event }: Pick<Shown, 'by' | 'event'>): readonl
   );
 }
 
-/** Scores how much an event has to do with the key, transaction and Region that were harmed, and with the process that consulted the rule. */
+/**
+ * Returns a function that scores how closely an event relates to the key, transaction and Region in `evidence`, and to the process `actor`
+ * that checked the rule.
+ */
 export function relevanceTo(evidence: readonly Shown[], actor: ProcessId): (record: Shown) => number {
   const harmed = TIES.map(([weight, ...fields]) => {
-    // An event about many keys or Regions does not say which was harmed.
+    // An event about many keys or Regions does not identify the one that the violation is about.
     const named = evidence
       .flatMap(({ event }) => fields.map((field) => valuesOf(event, [field])))
       .filter(({ length }) => length === 1);
@@ -62,7 +65,7 @@ export function relevanceTo(evidence: readonly Shown[], actor: ProcessId): (reco
   };
 }
 
-/** Whether an event is about other keys or Regions than the harm, and has no transaction or timestamp in common with it. */
+/** Returns a test that is true for an event about other keys or Regions than `evidence`, with no transaction or timestamp in common. */
 export function elsewhereThan(
   evidence: readonly Shown[],
   past: readonly TraceRecord[],
@@ -72,7 +75,7 @@ export function elsewhereThan(
     return new Set(lists.filter(({ length }) => length === 1).flat());
   };
   const [keys, stamps, regions] = [harmed(KEYS), harmed(STAMPS), harmed(REGIONS)];
-  // A split or a merge has moved the key from one Region to another.
+  // A split or a merge may have moved the key between Regions, so both Regions count as related.
   for (const { event } of past.toReversed()) {
     const both = event.kind.startsWith('region.') ? valuesOf(event, REGIONS) : [];
     if (both.some((region) => regions.has(region))) for (const region of both) regions.add(region);
@@ -85,7 +88,7 @@ export function elsewhereThan(
     (differs(valuesOf(event, KEYS), keys) || differs(valuesOf(event, REGIONS), regions));
 }
 
-/** Most events of these kinds are routine. */
+/** False for routine events that no card should show, such as a peer becoming a follower, or a process's first start. */
 export function isTurningPoint({ at, by, event }: Shown): boolean {
   switch (event.kind) {
     case 'raft.role-changed':

@@ -7,10 +7,10 @@ import { play } from './search.ts';
 import { Trial } from './trial.ts';
 import type { Work } from './work.ts';
 
-/** Each candidate is a whole run. */
+/** The maximum number of rules to try, since each costs a whole run. */
 const CANDIDATES_MAX = 12;
 
-/** Finds the rule whose absence causes a run's first violation, by running it again with each rule that is off switched on. */
+/** Finds the rule whose absence causes a run's first violation, by repeating the run with each disabled rule switched on. */
 export function* findRule(scenario: ScenarioDoc): Work<RuleVerdict> {
   const harms = yield* firstHarms(scenario);
   const [first] = harms;
@@ -37,13 +37,13 @@ export function* findRule(scenario: ScenarioDoc): Work<RuleVerdict> {
   return { ...harmed, rule: null, remaining: [], tried, untried, together };
 }
 
-/** What still breaks in a run once it has a rule. */
+/** Runs a scenario with a rule switched on, and returns the checks that still fail. */
 export function* judgeRule(scenario: ScenarioDoc, rule: string): Work<RuleVerdict> {
   const remaining = yield* firstViolations(Trial.of(scenario, rule, true, {}), () => false, 0);
   return { first: null, rule, remaining, tried: [rule], untried: 0 };
 }
 
-/** The run's first violation, which is nobody's choice. Without one, the first damage that each check finds. */
+/** Returns the run's first violation. If it has none, returns each check's first finding of damage (a guarantee that a command forfeited). */
 function* firstHarms(scenario: ScenarioDoc): Work<Harm[]> {
   const trial = Trial.of(scenario, '', false, {});
   const violations = yield* firstViolations(trial, ({ length }) => length > 0, 0);
@@ -53,7 +53,7 @@ function* firstHarms(scenario: ScenarioDoc): Work<Harm[]> {
   return damage.map((each) => ({ ...each, ...forfeited }));
 }
 
-/** The first violation of each check in a trial, up to its end or until `isEnough`. */
+/** Returns the first violation of each check in a trial, which runs to its end or until `isEnough` holds. */
 function* firstViolations(
   trial: Trial,
   isEnough: (found: readonly Harm[]) => boolean,

@@ -2,7 +2,7 @@ import type { Harm } from '../../model/fork.ts';
 import { answerFor, when, type Case } from '../../model/words/violations/cases.ts';
 import type { ScenarioCommand } from '../../scenario/document/document.ts';
 
-/** The schema change or the table that a violation is about. */
+/** For each kind of schema violation, the schema change or table that it is about. */
 const SCHEMA_SUBJECTS: readonly Case<string>[] = [
   when(['ddl-once.again', 'ddl-once.piled-up'], ([, , verb, table]) => `${verb} ${table}`),
   when(['ddl-complete.lost'], ([, , , verb, table]) => `${verb} ${table}`),
@@ -11,8 +11,8 @@ const SCHEMA_SUBJECTS: readonly Case<string>[] = [
 ];
 
 /**
- * Whether a violation in a run with fewer commands is the harm: it is of the same kind, and about the same schema change and the same
- * keys of `commands`. Timestamps and a workload's keys may differ, since any command changes the timing.
+ * True if a violation in a run with fewer commands is the same failure as `harm`: of the same kind, and about the same schema change and
+ * the same keys of `commands`. Timestamps and a workload's keys may differ, since any command changes the timing.
  */
 export function isSameFailure({ says }: Harm, harm: Harm, commands: readonly ScenarioCommand[]): boolean {
   if (says[0] !== harm.says[0]) return false;

@@ -10,11 +10,11 @@ import { GRACE_US } from '../../model/fork.ts';
 import type { Fork, Harm } from '../../model/fork.ts';
 
 export interface Found {
-  /** The run without the rule, up to the harm. */
+  /** The recording of the run without the rule, up to the violation. */
   readonly broken: Pick<Recording, 'records' | 'items' | 'leases'>;
-  /** Null: no step was confirmed. */
+  /** The step at which the rule matters; null if no step was confirmed. */
   readonly step: Consultation | null;
-  /** The run with the rule from that step on, or else from its start. */
+  /** The recording of the run with the rule on from `step`, or from the start if there is no step. */
   readonly saved: Pick<Recording, 'records' | 'leases'>;
   readonly ending: Fork['ending'];
 }
@@ -22,7 +22,10 @@ export interface Found {
 const PORTION_ITEMS = 256;
 const KEYFRAMES = 12;
 
-/** Plays a trial up to a moment, or until `isDone`. A server may assert what a rule that is off ensures, which ends the trial. */
+/**
+ * Runs a trial up to a time, or until `isDone` holds. A server may assert an invariant that a disabled rule would have ensured; that ends
+ * the trial.
+ */
 export function* play(trial: Trial, until: SimTime, isDone: () => boolean, share: number): Work<void> {
   try {
     while (!isDone() && trial.run.state === 'running' && !trial.advance(until, PORTION_ITEMS)) yield share;
@@ -32,7 +35,7 @@ export function* play(trial: Trial, until: SimTime, isDone: () => boolean, share
   }
 }
 
-/** The history of a harm that no rule prevents. */
+/** Records the run up to a violation that no rule prevents. */
 export function* recordHarm(scenario: ScenarioDoc, harm: Harm): Work<Found> {
   const { at: harmAt, check } = harm;
   const trial = Trial.of(scenario, '', false, harm);
@@ -42,8 +45,8 @@ export function* recordHarm(scenario: ScenarioDoc, harm: Harm): Work<Found> {
 }
 
 /**
- * Finds the rule's step: a consultation of the rule from which on it prevents the harm, while from the next one on it does not.
- * The harm is any violation of `checks`; `origin` is the first.
+ * Finds the rule's step: the check of the rule at which switching it on still prevents the violation, while switching it on at the next
+ * check does not. A violation of any of `checks` counts; `origin` is the first one.
  */
 export function* findStep(
   scenario: ScenarioDoc,
@@ -57,7 +60,7 @@ export function* findStep(
   const broken = new Recording(first, harmAt, probesLeases);
   const keyframes: Trial[] = [];
   for (let part = 1; part <= KEYFRAMES; part++) {
-    // No trial starts from a keyframe that no consultation follows.
+    // A keyframe that no check of the rule follows is dropped, since no trial would start from it.
     if ((keyframes.at(-1)?.steps ?? 0) > (broken.consultations.at(-1)?.step ?? -1)) keyframes.pop();
     keyframes.push(first.fork(Infinity));
     while (!first.advance(Math.floor((harmAt * part) / KEYFRAMES), PORTION_ITEMS))
@@ -70,7 +73,7 @@ export function* findStep(
     try {
       while (!trial.violates(checks, store) && !trial.advance(until, PORTION_ITEMS)) yield 1 - left;
     } catch (error) {
-      // A server may assert what its rule ensures, and find state from before the switch. That confirms no step.
+      // A server may assert what its rule ensures, and fail on state from before the rule came on. Such a trial confirms no step.
       if (error instanceof AssertionError && trial.onFrom > 0) return false;
       throw error;
     }
@@ -82,7 +85,10 @@ export function* findStep(
       'keyframe',
     ).fork(step);
 
-  /** Several stores may each lack the rule and each break the check. Then the step that saves them all may be another's than the origin's. */
+  /**
+   * Finds the step on the store that the violation blames. When several stores lack the rule and each breaks the check, the step that saves
+   * them all may be on another store.
+   */
   function* stepOfCulprit(step: Consultation): Work<Pick<Found, 'step' | 'saved'> | null> {
     const store = first.culprit(checks);
     const later = broken.consultations.filter((each) => each.step > step.step && isOfStore(each, store));
@@ -100,7 +106,7 @@ export function* findStep(
 
   let candidates = broken.consultations;
   let putOff: Pick<Found, 'step' | 'saved'> | null = null;
-  // Short trials nearly always find the step. If it only put the harm off, whole runs try the earlier ones.
+  // Short trials nearly always find the step. If that step only delays the violation, whole runs try the earlier steps.
   for (const until of [harmAt + GRACE_US, Infinity]) {
     const index = yield* lastThat(candidates, (each) => isSaved(forkAt(each), until));
     const step = candidates[index];
@@ -121,7 +127,7 @@ export function* findStep(
   const failed = { broken, step: null, saved, ending: 'harmed' } as const;
   if (!(yield* isSaved(always, harmAt + GRACE_US))) return failed;
   if (yield* isSaved(always, Infinity)) return { ...failed, ending: endingOf(always) };
-  // Something else breaks the same check later, such as a second rule that is off.
+  // Something else, such as a second disabled rule, breaks the same check later.
   return { ...failed, ...putOff, ending: 'later' };
 }
 

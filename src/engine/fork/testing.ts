@@ -16,7 +16,7 @@ export function deliveryOf(cause: number, { to, at, ...message }: SentMessage): 
   return { cause, at, by: to, isTimer: false, lane: '', message };
 }
 
-/** A queue item that is no delivery. */
+/** A queue item that does not deliver a message. */
 export function workOf(cause: number, time: number, by: string, more: Partial<Handled> = {}): Handled {
   return { cause, at: ms(time), by, isTimer: false, lane: '', message: null, ...more };
 }

@@ -10,7 +10,7 @@ import { violationEvent, type Judges } from '../analysis/judges.ts';
 import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 
-/** A run shares its switch with its copies, so each sets it whenever it advances. */
+/** The switch that turns one rule on or off. A run shares it with its copies, so each copy sets it whenever it advances. */
 class Switch implements RuleSwitch {
   wasConsulted = false;
 
@@ -25,15 +25,15 @@ class Switch implements RuleSwitch {
   }
 }
 
-/** What a trial looks for. Only one that looks for forfeited guarantees sees them as violated. */
+/** What a trial looks for. With `isForfeited`, guarantees that a command has forfeited also count as violated. */
 export type Sought = Pick<Harm, 'isForfeited'>;
 
-/** A checked run in which one rule holds only from a given step on. A step is a queue item, a command or a sample. */
+/** A run with checks in which one rule is on only from a given step. A step is a queue item, a command or a sample. */
 export class Trial {
-  /** Called after each step, with its number. */
+  /** Called after each step, with the step's number and whether a process checked the rule in it. */
   onStep: ((step: number, wasConsulted: boolean) => void) | null = null;
 
-  /** The number of violations before the rule came on. */
+  /** The number of violations before the rule was switched on. */
   private earlier = 0;
 
   private constructor(
@@ -59,7 +59,7 @@ export class Trial {
     };
   }
 
-  /** A run at time 0, in which the rule holds always or never. With '' for a rule it is the document's own run. */
+  /** Returns a trial at time 0 in which the rule is always or never on. With '' as the rule, it is the document's own run. */
   static of(scenario: ScenarioDoc, rule: string, isOn: boolean, { isForfeited = false }: Sought): Trial {
     const live = new Switch(rule, isOn);
     const rules: RunRules = { ...scenario.rules, switch: live };
@@ -70,13 +70,13 @@ export class Trial {
     return new Trial(started.value, judges, live, isOn ? 0 : Infinity, 0);
   }
 
-  /** A copy in which the rule holds from that step on. */
+  /** Returns a copy of this trial in which the rule is on from the step `onFrom`. */
   fork(onFrom: number): Trial {
     this.setSwitch();
     return new Trial(this.run.clone(), this.judges.clone(), this.live, onFrom, this.steps);
   }
 
-  /** A copy that goes on with the commands of another document, which has had the same ones so far. */
+  /** Returns a copy of this trial that continues with another document's commands, which must be the same up to now. */
   withCommandsOf(scenario: ScenarioDoc): Trial {
     const copy = this.fork(this.onFrom);
     copy.run.scenario = { ...copy.run.scenario, commands: scenario.commands };
@@ -87,7 +87,7 @@ export class Trial {
     return this.judges.violations;
   }
 
-  /** On any store, unless one is given. */
+  /** True if one of the checks was violated: on `store` if that is given, and otherwise anywhere. */
   violates(checks: readonly string[], store?: StoreId): boolean {
     return this.judges.violations.some(
       (each) => checks.includes(each.check) && each.store === (store ?? each.store),
@@ -103,12 +103,12 @@ export class Trial {
     return this.judges.hasConsequences;
   }
 
-  /** Whether every check has held since the rule came on. */
+  /** True if every check has held since the rule was switched on. */
   get isClean(): boolean {
     return this.judges.total === this.earlier;
   }
 
-  /** Runs at most `itemsMax` items; true once it is at `until`, or has ended. */
+  /** Runs at most `itemsMax` queue items. Returns true once the run has reached `until` or has ended. */
   advance(until: SimTime, itemsMax: number): boolean {
     this.setSwitch();
     return this.run.advance(until, itemsMax) < itemsMax;

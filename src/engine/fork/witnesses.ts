@@ -204,7 +204,7 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
   when(['downstream-equality.differs'], (says) => {
     const [name, key, ts] = says[6];
     if (name === 'difference.extra') return copied(key);
-    // A batch may write a key twice, with one timestamp.
+    // A batch may write a key twice with one timestamp, so the first write is shown too.
     const earlier = first('raw.proposed', (event) => event.key === key && event.ts === ts);
     return [earlier, ...written(key, ts), ...copied(key)];
   }),
@@ -420,7 +420,7 @@ const WITNESSES: readonly Case<readonly Witness[]>[] = [
   ),
 ];
 
-/** The two or three events that cannot be true together, in the order in which they are told. */
+/** Returns the lookups for the two or three events that together prove a violation; empty for a kind of violation that has none. */
 export function witnessesOf(says: ViolationStatement): readonly Witness[] {
   return answerFor(WITNESSES, says) ?? [];
 }

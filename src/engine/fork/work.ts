@@ -1,7 +1,7 @@
-/** Work that is done in portions. Between two it yields a rough share of the whole. */
+/** A computation that runs in slices. Between two slices it yields its rough progress, from 0 to 1. */
 export type Work<Result> = Generator<number, Result, void>;
 
-/** Work whose share lies within a range of a larger one's. */
+/** Runs `work` as part of a larger computation, with its progress scaled to the range from `from` to `to`. */
 export function* within<Result>([from, to]: readonly [number, number], work: Work<Result>): Work<Result> {
   for (;;) {
     const next = work.next();
@@ -10,7 +10,10 @@ export function* within<Result>([from, to]: readonly [number, number], work: Wor
   }
 }
 
-/** The index of an element that passes while the next does not, or −1. It gallops back from the end, near which the step mostly is. */
+/**
+ * Returns the index of an element that passes while the next does not, or −1. This is a galloping search from the end, where the answer
+ * usually is.
+ */
 export function* lastThat<T>(all: readonly T[], passes: (each: T) => Work<boolean>): Work<number> {
   let [passing, failing] = [-1, all.length];
   for (let stride = 1; failing - passing > 1; stride *= 4) {

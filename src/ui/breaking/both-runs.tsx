@@ -8,7 +8,7 @@ import { ReceiptMark } from '../causes/receipt-mark.tsx';
 import { LinePicture } from './line-picture.tsx';
 import './breaking.css';
 
-/** `share`: how much has been played, from 0 to 1. The verdicts appear at 1. */
+/** Shows the run with the rule beside the run without it. `share` is how much has been played, from 0 to 1; the verdicts appear at 1. */
 export function BothRuns({ halves, share }: { halves: Halves; share: number }) {
   return (
     <div className="breaking-sides" data-playing={share < 1 || undefined}>

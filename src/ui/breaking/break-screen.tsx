@@ -26,22 +26,22 @@ import { words } from './fork/tell-fork.ts';
 import { headlineOf } from './headline.ts';
 import { useFork } from './fork/use-fork.ts';
 
-/** What a viewer needs to take both runs in, and not longer. */
+/** How long the two runs play on screen: enough for a viewer to take both in, and no longer. */
 const PLAYS_MS = 5_000;
 
 interface BreakProps {
-  /** Or `WHY`. */
+  /** The id of the rule to break, or `WHY` to find the rule for the open run. */
   readonly rule: string;
-  /** `header` replaces the page's header, and `onward` the buttons that lead elsewhere. */
+  /** `header` replaces the page's header, and `onward` replaces the buttons that lead to other screens. */
   readonly header?: ReactNode;
   readonly onward?: ReactNode;
 }
 
-/** What breaks without a rule, and why. */
+/** The "Now break it" screen, which shows what breaks without a rule, and why. */
 export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   const page = usePage();
   const given = ruleById(id);
-  // A seek goes on, so that Back finds the run where it was sent.
+  // Playback pauses, but a running seek continues, so that Back finds the run at the seek's target.
   useEffect(() => page.store.setState(PAUSED), [page, given]);
   const state = useBoth(given);
   const both = 'both' in state ? state.both : null;
@@ -56,7 +56,7 @@ export function BreakScreen({ rule: id, header, onward }: BreakProps) {
   const venue = useVenue();
   const story = open ?? libraryDoc(given?.story ?? '');
   const stepAt = fork?.cards.find(({ isStep }) => isStep)?.at;
-  // The broken run gets an entry in the history, so that Back returns here, and to the visitor's own run.
+  // Opening the broken run adds an entry to the browser's history, so that Back returns to this screen and then to the visitor's own run.
   const lookAround = async (at: SimTime | undefined) => {
     if (both === null) return;
     const { scenario, damage } = both;
@@ -154,7 +154,7 @@ function Explanation({ search, share, ...props }: ExplanationProps) {
   );
 }
 
-/** The Line is a still, so its verdicts need not wait. */
+/** Returns the two runs if they are animated. A chain of waits is a still picture, so its verdicts appear at once. */
 function playable(both: Both | null): Halves | null {
   const halves = both?.halves ?? null;
   return halves?.broken.cause.is === 'line' ? null : halves;
@@ -173,7 +173,7 @@ function captionOf(state: BothState, story: ScenarioDoc | null, fork: Fork | nul
   return headlineOf(state.both, fork);
 }
 
-/** Plays both runs together, from just before they diverge up to the harm. With reduced motion it jumps to the end. */
+/** Plays both runs together, from just before they diverge up to the violation. With reduced motion it jumps to the end. */
 function usePlayed(halves: Halves | null): { share: number; again: () => void } {
   const reduced = useUi((state) => state.reducedMotion);
   const [replays, setReplays] = useState(0);

@@ -10,17 +10,17 @@ import type { Harm } from '../../model/fork.ts';
 /** What a rule is there to prevent, as it happened. */
 export type Damage = Harm;
 
-/** The lower, the better a violation shows what a rule is for. */
+/** The ranks of violations. The lower the rank, the better a violation shows what a rule is for. */
 const RANK = {
-  /** A wrong read, sum or row, at its full size: nothing that follows would be shown instead. */
+  /** A wrong read, sum or row at its full size. No later violation can rank better. */
   harm: 0,
-  /** Rows that are wrong now. More may follow, or they may stay wrong for good. */
+  /** Downstream rows that are wrong at present. More may follow, or they may stay wrong for good. */
   rows: 1,
-  /** A reader of the second cluster can see half a transaction. */
+  /** A reader of the downstream cluster can see half a transaction. */
   torn: 2,
-  /** Something else that a client or a target's reader sees. */
+  /** Any other violation that a client or a target's reader can see. */
   seen: 3,
-  /** A promise of two numbers, which nobody has noticed yet. */
+  /** Two numbers, such as timestamps, are in the wrong order, which no client has noticed yet. */
   numbers: 4,
   inner: 5,
 } as const;
@@ -34,7 +34,7 @@ const SEEN = [
   'no-loop.',
   'write-availability.',
 ];
-/** The first torn transactions open the accounts, and a sum needs all of them. */
+/** How long to run on after a torn transaction. The first torn transactions open the accounts, and a sum needs all of them. */
 const TORN_US = 3_000_000;
 
 function rankOf(says: ViolationStatement): number {
@@ -46,12 +46,12 @@ function rankOf(says: ViolationStatement): number {
   return hasTwoNumbers(says) ? RANK.numbers : RANK.inner;
 }
 
-/** Up to when a run must go for its receipt to show all of this damage. */
+/** Returns the time that a run must reach for its receipt to show the violation's full extent. */
 export function fullAt({ at, says }: Damage): SimTime {
   return rankOf(says) === RANK.torn ? at + TORN_US : at;
 }
 
-/** Whether nothing that would be shown instead can still come. */
+/** True if no later violation could rank better than `found`, so that the search can stop. */
 export function isSettled(found: Damage | null, now: SimTime): boolean {
   if (found === null) return false;
   const rank = rankOf(found.says);
@@ -64,7 +64,10 @@ export function violationsOf(records: readonly TraceRecord[]): Damage[] {
   );
 }
 
-/** Whether the run with the rule, whose first violations are `remaining`, is still free of this one at about its time. */
+/**
+ * True if the rule prevents a violation: the run with the rule, whose first violations are `remaining`, does not break the same check by
+ * about the same time.
+ */
 export function isPrevented({ check, at }: Damage, remaining: readonly Damage[]): boolean {
   return !remaining.some((each) => each.check === check && each.at <= at + GRACE_US);
 }
@@ -75,7 +78,10 @@ export function lostWritesIn({ damage }: Outcome): number {
 
 const sizeOf = (says: ViolationStatement): number => (says[0] === 'checkpoint-soundness.lacks' ? says[6] : 0);
 
-/** The violation that is nearest to a reader, and of those the largest or else the first. Inner promises count only if the rule guards them. */
+/**
+ * Chooses the violation to show: the most visible to a user, and of those the largest or else the first. An internal invariant counts only
+ * if the rule guards it, or if logs have diverged.
+ */
 export function damageOf(violations: readonly Damage[], guards: readonly string[]): Damage | null {
   return (
     violations

@@ -10,12 +10,15 @@ import type { UiState } from '../state/store.ts';
 import { say } from '../strings/index.ts';
 import { NextBug, PlayFixed } from '../widgets/real-bug.tsx';
 
-/** The real bug whose story is open. From any other story, Next rule passes through the bugs, so that it reaches every rule. */
+/**
+ * Returns the real bug whose story is open, or null. From any other story, Next rule also passes through the bugs, so that it reaches every
+ * rule.
+ */
 function openBug({ screen, embed, scenario }: UiState): RealBug | null {
   return screen.kind === 'break' && embed === null ? bugShownBy(scenario?.id, screen.rule) : null;
 }
 
-/** Leads back to the run. A real bug plays its fix instead, unless the visitor has changed its story. */
+/** The button that leads back to the run. For a real bug it plays the fix instead, unless the visitor has changed the story. */
 export function LeaveButton({ rule }: { rule: RuleSpec | null }) {
   const { store } = usePage();
   const { bug, scenario, commands, ruleLeft } = useUi((state) => ({

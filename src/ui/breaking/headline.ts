@@ -4,7 +4,7 @@ import { say, tellCheck } from '../strings/index.ts';
 import { Quotes, unmarked } from './fork/quotes.ts';
 import type { Both } from './run-both.ts';
 
-/** What went wrong, in one sentence. The fork comes later, and may show that the rule does not help. */
+/** Returns one sentence that says what went wrong. `fork` arrives later, and may show that the rule does not help. */
 export function headlineOf(both: Both, fork: Fork | null): string {
   const { lacking, inSpite, failsAnyway } = say.breaking;
   const damage = damageWords(both, new Quotes(both, fork));
@@ -20,7 +20,7 @@ function damageWords({ scenario, damage, lostWrites, receipt, guarantee }: Both,
   return say.damage(damage.says, tellCheck(damage.check, guarantee), (key) => unmarked(quotes.key(key)));
 }
 
-/** How many stores had lost their disks at the last unsafe recovery before the damage. */
+/** Returns how many stores had lost their disks by the last unsafe recovery before the violation. */
 function disksLostIn({ commands }: ScenarioDoc, damage: Harm): number {
   const last = commands.findLastIndex((each) => each.do === 'removeFailedStores' && each.at <= damage.at);
   return new Set(commands.flatMap((each, i) => (each.do === 'loseDisk' && i < last ? each.store : []))).size;

@@ -2,7 +2,7 @@ import { withStageNames } from '../../model/log.ts';
 import type { Statement } from '../../model/words/index.ts';
 import { say, tell } from '../strings/index.ts';
 
-/** The Line by itself: from a checkpoint down through everything that it waits for. */
+/** Shows the chain of waits from a changefeed's checkpoint down through everything that it waits for. */
 export function LinePicture({ legs, isStuck }: { legs: readonly Statement[]; isStuck: boolean }) {
   return (
     <ol className="breaking-line" data-stuck={isStuck || undefined}>

@@ -68,7 +68,7 @@ export function historyWith(more: Partial<ToldHistory> = {}): ToldHistory {
   return { lanes, moments, end: ms(300), bars: [], marks: [], flights: [], overlaps: [], saved: [], ...more };
 }
 
-/** The mark of one of those steps. */
+/** The mark of one of the three steps of `historyWith`. */
 export function markOf(card: number, more: Partial<ToldMark> = {}): ToldMark {
   const { at, process } = must(historyWith().moments[card], 'a step');
   return { lane: process, at, card, look: 'event', label: '', bar: null, ...more };

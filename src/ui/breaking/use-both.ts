@@ -16,23 +16,23 @@ export type BothState =
   | { readonly both: Both | null }
   | { readonly error: string };
 
-/** Coming back from a card computes nothing again. */
+/** The last result, so that returning from a card computes nothing again. */
 let last: { readonly key: unknown; readonly both: Both | null } | null = null;
 
-/** The open run if it is about the rule, or was opened for it; else null. */
+/** Returns the open run's scenario if it is about the rule, or was opened for that rule; else null. */
 export function runAbout(
   { scenario, ruleLeft, huntLeft }: UiState,
   rule: RuleSpec | null,
 ): ScenarioDoc | null {
   if (scenario === null || rule === null) return scenario;
-  // No run lists a rule that is off by default, so the screen that has opened the run tells.
+  // A scenario does not list a rule that is off by default, so the screen that opened the run decides.
   const hunted = huntLeft !== null && 'rule' in huntLeft ? huntLeft.rule : null;
   return isAbout(rule, scenario) || [ruleLeft, hunted].includes(rule.id) ? scenario : null;
 }
 
 /**
- * Computes the runs with and without the rule. They start from the open run, clicks included, if it is about that rule; else from the
- * rule's story. Without a rule, it is found for the open run.
+ * Computes the runs with and without the rule. They start from the open run, with the user's actions, if that is about the rule, and
+ * otherwise from the rule's story. If `rule` is null, the rule is searched for in the open run.
  */
 export function useBoth(rule: RuleSpec | null): BothState {
   const page = usePage();
@@ -42,7 +42,7 @@ export function useBoth(rule: RuleSpec | null): BothState {
     const { signal } = work;
     const compute = async () => {
       const ui = page.store.getState();
-      // A lesson uses the unchanged story, because the reader's commands may have removed the harm.
+      // A lesson uses the unchanged story, because the reader's commands may have removed the violation.
       const isOpen = rule === null || (runAbout(ui, rule) !== null && ui.screen.kind === 'break');
       const brokenAt = ui.marks.find(({ kind }) => kind === 'violation')?.at ?? null;
       const scenario = isOpen ? withBatchEnd(await page.engine.document(), brokenAt) : libraryDoc(rule.story);
@@ -66,7 +66,7 @@ export function useBoth(rule: RuleSpec | null): BothState {
   return state;
 }
 
-/** Tells `idle()` that all of a rule's screen is computed. */
+/** Reports to `idle()` that everything on a rule's screen has been computed. */
 export function useReady(rule: string, isReady: boolean): void {
   const { store } = usePage();
   useEffect(() => {

@@ -7,13 +7,13 @@ import type { Focus } from './focus.ts';
 import { is, isOfLeases, losesLock, releases, STATES } from './states.ts';
 import type { RecordedState, StateSpec } from './states.ts';
 
-/** A bar with the queue item that began it, and the record that ended it. */
+/** A bar of a history, with the queue item that began it and the record that ended it. */
 export type Found<State extends StateId = StateId> = Extract<Bar, BarOf<State>> & {
   readonly item: number;
   readonly last: TraceRecord | null;
 };
 
-/** Every state that concerns the focus, up to `end`. */
+/** Returns a bar for every state that is relevant to `focus`, up to the time `end`. */
 export function barsOf(
   records: readonly TraceRecord[],
   leases: readonly LeaseChange[],
@@ -54,7 +54,7 @@ function follow<State extends RecordedState>(
     bars.push(bar);
     open.push(bar);
   }
-  // The compiler cannot pair a generic state with its event.
+  // The cast is needed because the compiler cannot pair a generic state with its event type.
   return bars as Found[];
 }
 
@@ -69,7 +69,7 @@ function withSubscriber(bar: Found, records: readonly TraceRecord[]): Found {
   return { ...bar, subscriber: hasOthers ? own.changefeed : own.capture };
 }
 
-/** The transaction goes on as if it had its lock, until it ends. */
+/** Returns a bar for the time in which a transaction runs on after its in-memory lock was lost; empty if the lock was not lost. */
 function lostLock(lock: Found<'lock'>, records: readonly TraceRecord[]): Found[] {
   const { event, last: lost } = lock;
   if (lost === null || event.kind !== 'txn.locked' || !losesLock(lost, lock)) return [];
@@ -91,7 +91,7 @@ function lostLock(lock: Found<'lock'>, records: readonly TraceRecord[]): Found[]
   ];
 }
 
-/** Only the leases of a store that has answered a read on a card alone, or that the harm names. */
+/** Returns the bars of leader leases, only for a store that the violation names or that answered a card's read from its lease. */
 function leaseBars(
   changes: readonly LeaseChange[],
   records: readonly TraceRecord[],
@@ -117,7 +117,7 @@ function leaseBars(
         last: null,
       });
   }
-  // The probe does not see a crash, which is a command and no item of the store.
+  // The lease probe runs after a store's queue items, and a crash is a command, so crashes must cut the leases here.
   const crashes = ofKind(records, 'process.crashed');
   return bars.map((bar) => {
     const crash = crashes.find(

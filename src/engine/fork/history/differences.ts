@@ -8,9 +8,9 @@ import type { Focus } from './focus.ts';
 import { is } from './states.ts';
 
 const DIFFERENCES_MAX = 3;
-/** It is news if one of these ends sooner, or never begins. */
+/** The states that are reported if, with the rule on, they end sooner or never begin. */
 const WATCHED: readonly StateId[] = ['leads', 'lease', 'replicates', 'not-copied', 'asks'];
-/** The fields by which an event is recognised in the other run. */
+/** The fields that identify the same event in the other run. */
 const IDENTITY = [
   'key',
   'value',
@@ -24,7 +24,10 @@ const IDENTITY = [
   'verb',
 ];
 
-/** What the rule changes from its step on. After that the runs also differ by chance, so only what the history shows is compared. */
+/**
+ * Returns what changes when the rule is on from its step. After that step the two runs also differ by chance, so only what the history
+ * shows is compared.
+ */
 export function differencesOf(
   { broken, step, saved }: Searched,
   instead: readonly Card[],
@@ -69,7 +72,7 @@ export function differencesOf(
           known.event.kind === (each.is === 'event' ? each.event : harmedIn(focus)?.event)?.kind,
       ),
   );
-  // A bar that never begins already says that its first event does not come.
+  // A missing event is not reported if the bar that it begins is already reported as missing.
   const isTold = (each: Difference) =>
     each.is === 'no-event' &&
     ofBars.some(
@@ -78,7 +81,7 @@ export function differencesOf(
   return [...own, ...ofBars, ...fate.filter((each) => !isTold(each))].slice(0, DIFFERENCES_MAX);
 }
 
-/** The last copy, or else the last card. */
+/** Returns the card and event that show the violation: the last write to the downstream cluster, or else the last card. */
 function harmedIn({ cards }: Focus): { readonly card: number; readonly event: CardEvent } | undefined {
   const copy = cards.findLastIndex(({ events }) =>
     events.some((event) => 'sourceTs' in event && event.sourceTs > 0),

@@ -7,7 +7,7 @@ import type { Handled } from '../recording.ts';
 import type { Found } from './bars.ts';
 import type { Focus } from './focus.ts';
 
-/** These are drawn even when they are quick. */
+/** The kinds of messages that are drawn even when they are not slow. */
 const TELLING: readonly string[] = [
   'raw.get-response',
   'raw.write-response',
@@ -20,14 +20,14 @@ const TELLING: readonly string[] = [
   'raft.gc-peer',
 ];
 
-/** The messages that lead to a card or from it, and a slow one that begins a lease or a scan. */
+/** Returns the messages that a history draws: those that lead to or from a card, and a slow one that begins a lease or a scan. */
 export function flightsOf(
   arrows: readonly Arrow[],
   bars: readonly Found[],
   items: ReadonlyMap<number, Handled>,
   focus: Focus,
 ): Flight[] {
-  // Messages to a frozen process wait in its socket, and were not slow on their way.
+  // A message to a frozen process waits in its socket, so its delay is not the network's.
   const isHeld = ({ to, at }: SentMessage) =>
     bars.some((bar) => bar.state === 'frozen' && bar.lane === to && bar.to === at);
   const first = focus.cards[0]?.at ?? 0;
@@ -68,7 +68,7 @@ function ofCard(
       .filter((message) => message.kind === kind)
       .slice(0, 1);
   }
-  // It matters which capture has sent a copy.
+  // For a replicated write, show which capture sent it.
   if (event.kind === 'raw.proposed' && event.sourceTs > 0)
     return last.filter(({ from }) => from.startsWith('capture'));
   const isAnswer = is(event, 'client.acked', 'txn.read');

@@ -3,11 +3,11 @@ import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import type { TraceKind, TraceRecord } from '../../../model/trace.ts';
 import { ofKind } from '../lookups.ts';
 
-/** What a fork's cards and its harm speak of. Only states that concern these are drawn. */
+/** The key, Regions and processes that an explanation's cards and violation refer to. A history draws only states that concern these. */
 export class Focus {
-  /** The kind of violation. */
+  /** The id of the violation's statement, such as `linearizability.read`. */
   readonly harm: string;
-  /** '' without one. */
+  /** The key that the violation is about; '' if there is none. */
   readonly key: string;
   readonly regions: ReadonlySet<RegionId>;
   readonly lanes: ReadonlySet<ProcessId>;
@@ -16,7 +16,7 @@ export class Focus {
   constructor(
     readonly cards: readonly Card[],
     readonly origin: Harm,
-    /** The run up to the harm. */
+    /** The trace records that precede the violation. */
     readonly past: readonly TraceRecord[],
   ) {
     const events = cards.flatMap((card) => card.events);
@@ -41,7 +41,7 @@ export class Focus {
     );
   }
 
-  /** Whether a card has an event of one of these kinds. */
+  /** True if a card has an event of one of these kinds. */
   has(...kinds: readonly TraceKind[]): boolean {
     return this.events.some(({ kind }) => kinds.includes(kind));
   }
@@ -50,12 +50,12 @@ export class Focus {
     return (this.events as readonly object[]).includes(event);
   }
 
-  /** Whether the harm is of one of these checks, or of these kinds of violation. */
+  /** True if the violation's id starts with one of `starts`, which are names of checks or whole ids. */
   isOf(...starts: readonly string[]): boolean {
     return starts.some((start) => this.harm.startsWith(start));
   }
 
-  /** A card has a write to the downstream cluster, so the harm was done after the capture. */
+  /** True if a card has a write to the downstream cluster, which means that the fault lies after the capture. */
   get hasCopies(): boolean {
     return this.events.some((event) => 'sourceTs' in event && event.sourceTs > 0);
   }

@@ -11,16 +11,19 @@ import { flightsOf } from './flights.ts';
 import { Focus } from './focus.ts';
 import { is, STATES } from './states.ts';
 
-/** A shorter state is an instant, and so is a shorter overlap: a former leader needs a message to learn of its successor. */
+/**
+ * A state shorter than `INSTANT_US` counts as an instant. An overlap shorter than `HANDOVER_US` is ignored, since a former leader needs a
+ * message to learn of its successor.
+ */
 const INSTANT_US = 5_000;
 const HANDOVER_US = 20_000;
-/** More lanes or bars than these make no picture. */
+/** A history with more lanes or bars than these limits is not drawn. */
 const LANES_MAX = 6;
 const BARS_MAX = 14;
 
-/** Two processes must not be in one of these at once. */
+/** The states that only one process may hold at a time. */
 const EXCLUSIVE: readonly StateId[] = ['leads', 'leads-pd', 'replicates'];
-/** A step that falls inside one of these has met a protocol halfway. */
+/** The states in which a protocol is under way. A card that falls inside one makes the failure a race. */
 const HALFWAY: readonly StateId[] = [
   'asks',
   'uncommitted',
@@ -39,7 +42,7 @@ const HALFWAY: readonly StateId[] = [
   'lost-lock',
 ];
 
-/** The fork as a race; null if its bars would show no more than its cards do. */
+/** Builds the history (lanes, bars and arrows) of a failure that is a race. Returns null if it would show no more than the cards do. */
 export function historyOf(
   found: Searched,
   { cards, arrows, instead }: Pick<Fork, 'cards' | 'arrows' | 'instead'>,
@@ -81,7 +84,7 @@ function touchesCard(bar: Found, focus: Focus): boolean {
     bar.from <= at && at <= to && to - bar.from > INSTANT_US;
   const step = cards.find(({ isStep }) => isStep);
   if (bar.state === 'uncommitted') return step !== undefined && holds(step) && bar.from < step.at;
-  // A lease that a new leader takes as a matter of course explains nothing.
+  // The lease that a newly elected leader takes is routine, so it is not drawn.
   if (bar.state === 'lease')
     return (
       cards.some(holds) &&
@@ -90,7 +93,7 @@ function touchesCard(bar: Found, focus: Focus): boolean {
           process === bar.lane && at > (step?.at ?? to) && event?.kind === 'raft.role-changed',
       )
     );
-  // Every term of an election counts.
+  // When a peer keeps campaigning, every term of its election is drawn.
   if (bar.state === 'asks' && bar.from >= (cards[0]?.at ?? 0) && focus.isOf('leader-calm')) return true;
   const isOwn =
     focus.isOnCard(bar.event) ||
@@ -100,7 +103,7 @@ function touchesCard(bar: Found, focus: Focus): boolean {
 
 function overlapsOf(bars: readonly Found[], focus: Focus): Overlap[] {
   const end = focus.origin.at;
-  // The leader that has applied a merge leads the keys of its source too.
+  // A leader that has applied a merge also leads the keys of the source Region.
   const claimOf = (bar: Found): string | null => {
     if (bar.state === 'merged') return leadsAt(bar, focus) ? `leads ${bar.event.source}` : null;
     if (!EXCLUSIVE.includes(bar.state)) return null;
@@ -133,7 +136,10 @@ const leadsAt = (bar: Found<'merged'>, focus: Focus) =>
 const leadsUntil = (bar: Found<'merged'>, focus: Focus) =>
   rolesOf(bar, focus).find(({ at }) => at > bar.from)?.at;
 
-/** Rivals overlap, a slow message passes a step, a role changes hands, or a step from the rule's on falls inside a protocol. */
+/**
+ * True if the failure is a race: exclusive states overlap, a slow message overtakes a card, a role changes hands, or a card at or after the
+ * rule's step falls inside a running protocol.
+ */
 function isRace(
   bars: readonly Found[],
   flights: readonly Flight[],
@@ -145,7 +151,7 @@ function isRace(
     ({ at, events: [event] }) =>
       at >= since && event?.kind !== 'fault.began' && event?.kind !== 'process.paused',
   );
-  // The step that ends a state in the usual way has not fallen inside it.
+  // A card that ends a state in the normal way does not count as inside that state.
   const isInside = (bar: Found) =>
     decisive.some(
       ({ at, events, isStep }) =>

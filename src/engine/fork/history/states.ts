@@ -6,25 +6,25 @@ import { ARRIVALS, WRITES } from '../lookups.ts';
 import { processesOf } from '../relevance.ts';
 import type { Focus } from './focus.ts';
 
-/** A bar that has begun. */
+/** A bar of a history that has begun and not yet ended. */
 export interface Open<State extends StateId = StateId> {
   readonly lane: ProcessId;
   readonly event: StateEvents[State];
 }
 
 export interface StateSpec<State extends StateId> {
-  /** Whether it can explain this fork at all. */
+  /** True if this state can help to explain the failure at all. */
   readonly when: (focus: Focus) => boolean;
-  /** The record's event if a bar begins with it, else false. */
+  /** Returns the record's event if a bar begins with it, and false otherwise. */
   readonly begins: (record: TraceRecord, focus: Focus) => StateEvents[State] | false;
-  /** By default, the process that made the record. */
+  /** Returns the process on whose lane the bar is drawn. By default that is the process that made the record. */
   readonly lane?: (event: StateEvents[State], focus: Focus) => ProcessId;
   readonly ends: (record: TraceRecord, bar: Open<State>, focus: Focus) => boolean;
-  /** Its process gets a lane, even if no card is about it. */
+  /** If set, the bar's process gets a lane even if no card is about that process. */
   readonly bringsLane?: true;
 }
 
-/** Those that records begin and end. */
+/** The states that trace records begin and end. Leases and lost locks are derived separately. */
 export type RecordedState = Exclude<StateId, 'lease' | 'lost-lock'>;
 
 const LEASES = ['read-your-writes', 'lease-disjoint'];
@@ -42,7 +42,7 @@ export const is = <Kind extends TraceKind>(
 const dies = ({ event }: TraceRecord, { lane }: Pick<Open, 'lane'>) =>
   is(event, 'process.crashed') && event.process === lane;
 
-/** The process of the bar does one of these in the bar's Region. */
+/** True if the record is an event of one of these kinds, by the bar's process and in the bar's Region. */
 const inRegion = (
   { by, event }: TraceRecord,
   bar: { readonly lane: ProcessId; readonly event: { readonly region: number } },
@@ -59,7 +59,7 @@ const ofFeed = (
   'requestId' in event &&
   event.requestId === bar.event.requestId;
 
-/** An upstream store does something in a harmed Region. */
+/** True if the record is by an upstream store, and the Region is one that the violation concerns. */
 const isHarmed = ({ by }: TraceRecord, { region }: { readonly region: number }, focus: Focus) =>
   focus.regions.has(region) && by.startsWith('store-');
 
@@ -71,7 +71,10 @@ const onCard =
 const upstreamWrite = ({ event }: TraceRecord, focus: Focus) =>
   is(event, ...WRITES) && event.sourceTs === 0 && event.key === focus.key && focus.isOnCard(event) && event;
 
-/** All that a history knows of the protocols. Nothing in it is about a story or a rule. */
+/**
+ * When each state of a history begins and ends. This table holds all that a history knows of the protocols, and nothing about a particular
+ * story or rule.
+ */
 export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
   leads: {
     bringsLane: true,
@@ -143,7 +146,7 @@ export const STATES: { readonly [State in RecordedState]: StateSpec<State> } = {
   },
   session: {
     when: (focus) => focus.has('process.paused', 'capture.gone', 'span.table-state'),
-    // Only a lease that runs out under a living capture explains anything.
+    // An etcd session is drawn only if it expires while its capture is still alive.
     begins: ({ by, n, event }, { past }) =>
       is(event, 'capture.registered') &&
       is(
@@ -289,7 +292,7 @@ function isOfHarmedFeed({ changefeed }: { readonly changefeed: string }, { origi
   );
 }
 
-/** A span's name is its range. */
+/** True if a span contains the key. A span's name is its key range, such as `[a, n)`. */
 function hasKey(span: string, key: string): boolean {
   const [, start, end] = /^\[(.*), (.*)\)$/.exec(span) ?? [];
   if (start === undefined || end === undefined) return false;

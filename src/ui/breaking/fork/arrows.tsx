@@ -11,7 +11,10 @@ interface Line {
 const INSET = 20;
 const HEADS = { right: 'm-7 -4l7 4l-7 4', down: 'm-4 -7l4 7l4 -7' };
 
-/** The messages between cards, and the way to each ending. Text sets the cards' sizes, so they are measured. */
+/**
+ * Draws the arrows for messages between cards, and from the cards to each ending. The cards' sizes depend on their text, so they are
+ * measured.
+ */
 export function Arrows({ arrows, hasMessages }: { arrows: readonly Arrow[]; hasMessages: boolean }) {
   const svg = useRef<SVGSVGElement>(null);
   const [lines, setLines] = useState<readonly Line[]>([]);
@@ -63,7 +66,10 @@ function linesIn(fork: HTMLElement, arrows: readonly Arrow[]): Line[] {
   ];
 }
 
-/** It leaves a card for the receiver's lane, and follows that lane. It is left out where that would cross a card, or leave no room for its label. */
+/**
+ * Returns the line of a message, which leaves a card for the receiver's lane and follows that lane. Empty if the line would cross a card,
+ * or leave no room for its label.
+ */
 function messageLine(from: DOMRect, to: DOMRect, between: readonly DOMRect[], text: string): Line[] {
   const y = to.top + to.height / 2;
   const isOnLane = ({ top, bottom }: DOMRect) => top < y && y < bottom;

@@ -16,7 +16,7 @@ import { tellHistory } from './history/tell-history.ts';
 import { useSteps } from './use-steps.ts';
 import './fork.css';
 
-/** As in `fork.css`. A narrower screen has a list of cards. */
+/** The width from which cards are laid out on lanes, as in `fork.css`. A narrower screen has a list of cards. */
 const WIDE_PX = 900;
 
 interface ForkProps {
@@ -26,13 +26,13 @@ interface ForkProps {
 }
 
 /**
- * One history on the lanes of its processes, and its two endings. In a race the cards stand above the lanes, which have bars instead.
- * Below the pictures of both runs it is a single row.
+ * The explanation of a failure: cards on the lanes of their processes, and the endings with and without the rule. In a race the cards are
+ * above the lanes, which have bars instead. Below the pictures of both runs the cards form a single row.
  */
 export function ForkView({ fork, both, onOpen }: ForkProps) {
   const { title, leadUp, open, step: stepLabel } = words();
   const isWide = useWindowSize().w >= WIDE_PX;
-  // On a large screen a history grows like the words around it. It never shrinks, since its labels would be too small.
+  // On a large screen a history grows with the text around it. It never shrinks, since its labels would be too small.
   const scale = Math.max(1, useVenue().unit);
   const { told, race } = useMemo(() => {
     const all = tellFork(fork, both);
@@ -40,7 +40,7 @@ export function ForkView({ fork, both, onOpen }: ForkProps) {
   }, [fork, both]);
   const { cards, needs, keys } = told;
   const [stepped, move] = useSteps(cards.length);
-  // A narrow screen has no buttons that would bring a step back.
+  // A narrow screen always shows all cards, since it has no buttons to step through them.
   const shown = isWide ? stepped : cards.length;
   const without = both.rule === null ? words().asItRan : words().without;
   const pair = misorderedIn(fork);
@@ -209,7 +209,7 @@ function Needs({ named, folded, isProved }: Told['needs'] & { isProved: boolean 
   );
 }
 
-/** The rest of a rule's words is about its settings. */
+/** Returns the first sentence of a rule's description. The rest is about the rule's settings. */
 const firstSentence = (text: string): string => text.replace(/(\. |。).+/, '$1');
 
 function roleOf({ isStep, events }: ToldCard): string {
@@ -217,7 +217,7 @@ function roleOf({ isStep, events }: ToldCard): string {
   return events.some(({ kind }) => /^fault|crashed|paused/.test(kind)) ? 'fault' : 'event';
 }
 
-/** A timestamp, a moment, a number, or a name such as `client-1`: none is broken across lines. */
+/** Matches a timestamp, a time, a number, or a name such as `client-1`, none of which may be broken across lines. */
 const UNIT = /(\b[\d\u2009]+ · \d+|\b\d+ ms|\b\d+\.\d+ s\b|\b[Ss]tore \d+|\b[a-z]+-\w+|\b\d+\b)/;
 
 function Marked({ text, pair }: { text: string; pair: readonly string[] | null }) {

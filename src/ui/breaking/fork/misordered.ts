@@ -41,7 +41,7 @@ const EPOCHS: readonly Case<Pair>[] = [
   when(['stream-epoch-order.not-next'], (says) => [says[3], says[4]]),
 ];
 
-/** The two values whose order is the bug, as the cards write them, the smaller first. Null if the bug is not one of order. */
+/** Returns the two values whose order is the bug, formatted as on the cards, the smaller first. Null if the bug is not about order. */
 export function misorderedIn(fork: Fork): readonly [string, string] | null {
   const { says } = fork.origin;
   const written = (pair: Pair | null | undefined, format: (value: number) => string) =>
@@ -53,7 +53,7 @@ export function misorderedIn(fork: Fork): readonly [string, string] | null {
   );
 }
 
-/** Two versions of one key, or two stored checkpoints, of which the later is the older. */
+/** Finds two versions of one key, or two stored checkpoints, of which the later has the older timestamp. */
 function goingBack({ cards }: Fork): Pair | null {
   const versions = cards
     .flatMap(({ events }) => events)

@@ -5,14 +5,14 @@ import { say, spoken } from '../../strings/index.ts';
 import { BOUNDARY } from '../../strings/marked.ts';
 import type { Both } from '../run-both.ts';
 
-/** The length of a workload's keys, such as `vd-t003k0000`. */
+/** Keys at least this long are replaced by a letter. It is the length of a workload's keys, such as `vd-t003k0000`. */
 const LONG_KEY = 12;
 const LETTERS = ['k', 'j', 'm', 'n', 'p', 'q', 'r', 's'];
 
 /** Marks a key or a value in a sentence, so that {@link outsideQuotes} leaves it alone. */
 const verbatim = (text: string): string => BOUNDARY + text + BOUNDARY;
 
-/** Rewrites a sentence, apart from its keys and values, and whatever else it has in quotation marks. */
+/** Applies `rewrite` to a sentence, except for its keys, its values and anything else in quotation marks. */
 export function outsideQuotes(text: string, rewrite: (words: string) => string): string {
   return text
     .split(new RegExp(`(“?${BOUNDARY}[^]*?${BOUNDARY}”?|“[^”]*”|"(?:[^"\\\\]|\\\\.)*")`))
@@ -20,16 +20,19 @@ export function outsideQuotes(text: string, rewrite: (words: string) => string):
     .join('');
 }
 
-/** A finished sentence, without the marks of its keys and values. Its own words may have called a key a key already. */
+/** Removes the marks around a sentence's keys and values, and a doubled "key key" where the sentence already said "key". */
 export const unmarked = (text: string): string =>
   text.replaceAll(new RegExp(`([Kk]ey) key (?=${BOUNDARY})`, 'g'), '$1 ').replaceAll(BOUNDARY, '');
 
-/** How one explanation quotes keys and values, so that its sentences agree. The headline comes before the fork. */
+/**
+ * Formats the keys and values of one explanation, so that all its sentences agree. `fork` is null for the headline, which appears before
+ * the search ends.
+ */
 export class Quotes {
-  /** A letter for each long key on a card, the harmed one first. No letter is a key of the run's commands or cards. */
+  /** A letter for each long key on a card, starting with the violation's key. No letter is itself a key of the run's commands or cards. */
   readonly letters: ReadonlyMap<string, string>;
   private readonly keys: readonly string[];
-  /** The texts that the violations quote, which include their values. */
+  /** The strings in the violations' statements, which include the values that they quote. */
   private readonly quoted: readonly string[];
   private readonly values: readonly string[];
 
@@ -54,34 +57,34 @@ export class Quotes {
     this.values = [...this.quoted, ...events.flatMap(valuesOf)];
   }
 
-  /** The key itself, or as much of it as a sentence has room for. */
+  /** Returns the key itself, shortened if it is too long for a sentence. */
   spelt(key: string): string {
     return keyInSentence(key, this.keys);
   }
 
-  /** Its letter, if it has one. */
+  /** Returns the key's letter if it has one, and otherwise the shortened key. */
   name(key: string): string {
     return this.letters.get(key) ?? this.spelt(key);
   }
 
-  /** A key that looks like a word is called a key. */
+  /** Formats a key for a sentence. A key that looks like a word gets "key" before it. */
   key(key: string): string {
     return `${/^[a-z]+$/i.test(this.name(key)) ? 'key ' : ''}${verbatim(this.name(key))}`;
   }
 
-  /** A key that stands before `=`, or in words that were written for the log. Only a letter is called a key there. */
+  /** Formats a key for use before `=`, or in a sentence that was written for the log. Only a letter gets "key" before it there. */
   bareKey(key: string): string {
     return this.letters.has(key) ? this.key(key) : verbatim(this.spelt(key));
   }
 
   value(text: string | null): string {
     if (text === null) return say.breaking.nothing;
-    // Two cards may show rows of one balance, but a violation that compares two rows must tell them apart.
+    // Two rows with the same balance may look alike on cards, but a violation that compares two rows must show how they differ.
     const compared = this.quoted.includes(text) ? this.quoted : [];
     return asBalance(text, compared) ?? `“${verbatim(short(text, this.values))}”`;
   }
 
-  /** A violation in the words of the log, with its keys quoted. A value may equal its key, which comes first. */
+  /** Formats a violation with the log's wording, with its keys quoted. If a value equals its key, the first occurrence is the key. */
   tell([id, ...about]: AnyStatement): string {
     const isKey = (part: unknown, i: number): part is string =>
       typeof part === 'string' && this.keys.includes(part) && about.indexOf(part) === i;

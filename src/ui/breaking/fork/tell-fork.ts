@@ -18,25 +18,25 @@ import { shortTs } from '../../strings/format.ts';
 
 export interface ToldCard extends Card {
   readonly lane: string;
-  /** What the process does without the rule; empty except at its step. */
+  /** The sentence that says what the process does wrong without the rule; '' on every card but the rule's step. */
   readonly lapse: string;
   readonly text: string;
 }
 
-/** Further commands that the harm needs are in a fold. */
+/** At most this many needed commands are listed. Further ones are in a collapsed section. */
 const NAMED_MAX = 2;
 
-/** It matters which store gave these: it may not be the leader. */
+/** True for the answer to a client's request. Its card names the store that answered, which may not be the leader. */
 const isAnswer = (event: CardEvent): boolean =>
   event.kind === 'client.acked' || (event.kind === 'txn.read' && event.keys.length === 1);
-/** It matters which capture sent these: it may have been replaced. */
+/** True for a replicated write. Its card names the capture that sent it, which may have been replaced. */
 const isCopy = (event: CardEvent): boolean => 'sourceTs' in event && event.sourceTs > 0;
 
 export const words = (): ForkWords => lateWords('fork', forkEn);
 
 export const moment = (at: SimTime): string => `${(at / US_PER_S).toFixed(3)} s`;
 
-/** A fork in the language of the page. */
+/** Returns the texts of an explanation (a fork) in the page's language. */
 export function tellFork(fork: Fork, both: Both) {
   const rule = both.rule?.id ?? '';
   const quotes = new Quotes(both, fork);
@@ -61,20 +61,20 @@ export function tellFork(fork: Fork, both: Both) {
     later,
     instead: fork.instead.map(tellCard),
     keys: [...quotes.letters].map(([key, letter]) => words().fullKey(letter, quotes.spelt(key))),
-    /** With every transaction numbered by now. */
+    /** The formatters for keys and timestamps, in which every transaction on a card already has its number. */
     names,
   };
 }
 
 export const laneName = (who: string): string => (who === '' ? words().network : capitalized(named(who)));
 
-/** Words that were made with a fork's `names`, as they are shown. */
+/** Prepares text that was built with an explanation's `names` for display: servers get their names, and the marks are removed. */
 export const finished = (text: string): string => unmarked(named(text));
 
 const isRequest = (command: ScenarioCommand): boolean =>
   command.do in RAW_ACTIONS || command.do === 'read' || 'txn' in command;
 
-/** The commands that no card shows. The application's requests come last, as the cards have their outcome. */
+/** Describes the needed commands that no card shows. Client requests come last, since the cards show their outcome. */
 function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: Quotes) {
   const all = needs.commands.flatMap((place) => commands[place] ?? []);
   const first = all.filter((command) => !isRequest(command)).slice(0, NAMED_MAX);
@@ -84,7 +84,7 @@ function needsOf({ needs }: Fork, { commands, cluster }: ScenarioDoc, quotes: Qu
       key === undefined ? command : Object.assign({}, command, { key: quotes.name(key) }),
       commands,
     );
-    // A request is told as it was typed.
+    // A request is shown as it was typed, so a key that looks like a server's id is not renamed.
     const told = isRequest(command) ? text : outsideQuotes(text, (own) => withZoneNames(named(own), cluster));
     return words().commandAt(told, moment(command.at));
   };
@@ -113,11 +113,11 @@ function notesOn(card: Card, { cards, arrows }: Fork): string[] {
   const { events, messages, appliedAt, isStep } = card;
   const index = cards.indexOf(card);
   const sender = messages.at(-1)?.from ?? '';
-  // Behind a slow link every message is late, and few of them matter.
+  // Behind a slow link every message is late, so only those on an arrow to this card, or before the rule's step, are mentioned.
   const late = (arrows.find(({ to }) => to === index)?.messages ?? (isStep ? messages.slice(-1) : [])).filter(
     isSlow,
   );
-  // A proposal reads as done, which misleads where the next card comes before it is.
+  // A proposed write reads as if it were done, which misleads if the next card comes before the write is applied.
   const isOvertaken = appliedAt !== null && appliedAt > (cards[index + 1]?.at ?? Infinity);
   return [
     isOvertaken ? applied(moment(appliedAt)) : '',
@@ -127,7 +127,10 @@ function notesOn(card: Card, { cards, arrows }: Fork): string[] {
   ];
 }
 
-/** The headline's harm, if the cards lead to only its first case. A crash between the two may be what made it last. */
+/**
+ * Describes the headline's violation, if the cards lead only to its first case; else null. A crash between the two is mentioned, since it
+ * may be what made the loss permanent.
+ */
 function laterIn(
   { damage, receipt, receiptAt, crashes }: Both,
   origin: Harm,
@@ -164,7 +167,7 @@ export function tellArrow({ messages }: Arrow): string {
 const named = (text: string): string =>
   outsideQuotes(text, (own) => withStageNames(own.replaceAll(/\br-store-/g, `${words().downstream} store-`)));
 
-/** Keys and ids keep their case. */
+/** Capitalizes a sentence's first word, unless that is a key or an id. */
 const capitalized = (text: string): string =>
   text.replace(/^(?:[a-z]{2,}|a(?= [a-z]{3}))(?= )/, (word) => word.charAt(0).toUpperCase() + word.slice(1));
 

@@ -5,10 +5,13 @@ import type { Both } from '../run-both.ts';
 
 const BUDGET_MS = 100;
 
-/** Coming back from a card repeats no search. */
+/** The finished searches, so that returning from a card repeats none. */
 const found = new WeakMap<Both, Fork>();
 
-/** The fork of a broken run, or until then the share of the search that is done. Leaving the screen ends the search. */
+/**
+ * Returns the explanation (fork) of a broken run, or the search's progress from 0 to 1 until it is found. Leaving the screen ends the
+ * search.
+ */
 export function useFork(both: Both | null): Fork | number {
   const page = usePage();
   const [state, setState] = useState<Fork | number>(0);

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useState } from 'react';
 import { tinykeys } from 'tinykeys';
 import { clamp } from '../../base/geometry.ts';
 
-/** How many of a fork's steps are shown: at first all. The arrow keys take one away, or add one. */
+/** Returns how many of an explanation's steps are shown, at first all, and a function to change that. The arrow keys remove or add one. */
 export function useSteps(count: number): readonly [shown: number, move: (by: number) => void] {
   const [hidden, setHidden] = useState(0);
   const move = useCallback(

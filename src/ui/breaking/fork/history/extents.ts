@@ -3,17 +3,17 @@ import { NAMES_PX } from '../../../lanes/drawing.ts';
 import type { ToldHistory, ToldMark } from './tell-history.ts';
 import { timeColumns } from './time-columns.ts';
 
-/** The room for what began before the first step. */
+/** The width reserved for bars that began before the first step. */
 export const LEAD_IN_PX = 64;
-/** From a column's edge to its step. */
+/** The distance from a column's left edge to its step. */
 const STEP_PX = 20;
 export const DOT_PX = 10;
 export const PADDING_PX = 7;
-/** A state that goes on reaches this far past the harm. */
+/** A bar that has not ended extends this far past the violation. */
 export const OPEN_PX = 16;
 export const FONT = { px: 12.5, weight: 600 };
 
-/** From left to right: a bar or a mark, its words, and all that it takes. */
+/** The horizontal ranges of a bar or a mark, in pixels: its shape, its label, and all the room that it takes. */
 export interface Extent {
   readonly shape: readonly [number, number];
   readonly text: readonly [number, number];
@@ -22,7 +22,7 @@ export interface Extent {
 
 export const widthOf = (words: string) => (words === '' ? 0 : textWidth(words, FONT));
 
-/** Places the steps, bars and marks of a history from left to right. */
+/** Computes the horizontal positions of a history's steps, bars and marks. */
 export function extentsOf(told: ToldHistory, width: number) {
   const columnPx = (width - NAMES_PX - LEAD_IN_PX) / Math.max(1, told.moments.length);
   const steps = told.moments.map((_, i) => NAMES_PX + LEAD_IN_PX + i * columnPx + STEP_PX);
@@ -37,7 +37,7 @@ export function extentsOf(told: ToldHistory, width: number) {
         : Math.max(x0 + 3, xOf(bar.to, bar.lane));
     return barExtent([x0, x1], own.map(dotX), widthOf(bar.label), width);
   });
-  // A dot without words needs no row of its own where a bar of its lane has room for it.
+  // A dot without a label needs no row of its own if a bar of its lane has room for it.
   const hostOf = (mark: ToldMark) => {
     const x = dotX(mark);
     const hasRoom = ({ shape, text }: Extent) =>
@@ -59,7 +59,7 @@ export function extentsOf(told: ToldHistory, width: number) {
   return { steps, xOf, hosted, barExtents, markExtents, savedExtents };
 }
 
-/** Its words stand inside it, clear of its dots; or else after it, or before it. */
+/** Returns a bar's extent. Its label goes inside the bar, clear of the dots; or else after the bar, or before it. */
 function barExtent(
   shape: readonly [number, number],
   dots: readonly number[],
@@ -73,7 +73,7 @@ function barExtent(
   const after = Math.max(x1 + trail, x0 + lead) + PADDING_PX + 3;
   const beside = after + w <= width - 4 ? after : x0 - lead - PADDING_PX - w;
   const left = inside + w + PADDING_PX + trail <= x1 ? inside : beside;
-  // Bars may follow each other without a gap, but words need room.
+  // Bars may follow each other without a gap, but labels need a margin.
   return {
     shape,
     text: [left, left + w],
@@ -84,7 +84,7 @@ function barExtent(
   };
 }
 
-/** A pill begins at its dot, or at the edge ends there. */
+/** Returns a mark's extent. The pill begins at its dot, or ends there if it would cross the right edge. */
 function markExtent(x: number, w: number, width: number): Extent {
   const length = w === 0 ? 2 * DOT_PX : 2 * DOT_PX + w + 2 * PADDING_PX;
   const isFlipped = x - DOT_PX + length > width - 2;
@@ -93,12 +93,12 @@ function markExtent(x: number, w: number, width: number): Extent {
   return { shape: [x0, x0 + length], text: [left, left + w], reach: [x0 - 3, x0 + length + 3] };
 }
 
-/** Gives each the first row that has room for it, and returns the number of rows. */
+/** Assigns each extent the first row that has room for it, and returns the number of rows. */
 export function pack(rows: Map<Extent, number>, extents: readonly Extent[]): number {
   const placed: Extent[] = [];
   for (const extent of extents) {
     const clashing = placed.filter(({ reach }) => reach[0] < extent.reach[1] && extent.reach[0] < reach[1]);
-    // What takes over from a bar goes on in its row or below, so that it seems to follow no other.
+    // A bar that starts where another ends stays in that bar's row or below, so that it does not seem to continue a different bar.
     const before = placed.findLast(({ shape }) => shape[1] === extent.shape[0]);
     let row = before === undefined ? 0 : (rows.get(before) ?? 0);
     while (clashing.some((other) => rows.get(other) === row)) row++;

@@ -8,10 +8,10 @@ import type { HistoryLayout } from './layout.ts';
 import { words } from '../tell-fork.ts';
 import type { ToldHistory } from './tell-history.ts';
 
-/** The least that a lane takes, so that the picture can be measured before it is laid out. */
+/** The minimum height of a lane, which lets the picture be measured before it is laid out. */
 const LANE_PX = 32;
 
-/** A lane for each process, with its states as bars and its messages as arrows. It shows the first `shown` steps. */
+/** Draws a history: a lane for each process, with its states as bars and its messages as arrows. Only the first `shown` steps appear. */
 export function HistoryPicture({ told, shown, scale }: { told: ToldHistory; shown: number; scale: number }) {
   const frame = useRef<HTMLElement>(null);
   const size = useSize(frame);

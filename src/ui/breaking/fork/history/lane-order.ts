@@ -2,7 +2,7 @@ import type { ToldHistory } from './tell-history.ts';
 
 const USUAL_ORDER = ['client', 'reader', 'pd', 'store', 'capture', 'etcd'];
 
-/** Clients first and targets last, unless another order makes arrows and overlaps shorter. */
+/** Orders a history's lanes from clients to targets, unless another order makes the arrows and overlaps shorter. */
 export function orderedLanes({ lanes, flights, overlaps: clashes, bars }: ToldHistory): ToldHistory['lanes'] {
   type Lanes = ToldHistory['lanes'];
   const rankOf = (id: string) => USUAL_ORDER.findIndex((start) => id.startsWith(start)) >>> 0;

@@ -6,7 +6,7 @@ import type { Ties } from './ties.ts';
 
 export type HistoryLayout = Rows & Ties;
 
-/** Places a history so that no label lies on another. */
+/** Lays out a history so that no label covers another. */
 export function layoutHistory(told: ToldHistory, width: number, room: number): HistoryLayout {
   const rows = rowsOf(told, width, room);
   return { ...rows, ...tiesOf(told, rows, width) };

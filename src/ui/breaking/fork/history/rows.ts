@@ -13,13 +13,13 @@ const LANE_GAP_PX = 4;
 const LANE_PADDING_PX = 5;
 const WORDS_PX = 10;
 
-/** The lanes of a history, with its bars and marks. */
+/** The laid-out lanes of a history, with its bars and marks. */
 export interface Rows {
   readonly height: number;
   readonly xOf: XOf;
   readonly steps: readonly number[];
   readonly lanes: readonly { readonly id: ProcessId; readonly name: string; readonly box: Rect }[];
-  /** The middle of each gap between lanes that has room for words. */
+  /** The y coordinate of the middle of each gap between lanes that is wide enough for a label. */
   readonly gaps: readonly number[];
   readonly bars: readonly (ToldBar & {
     readonly box: Rect;
@@ -27,11 +27,11 @@ export interface Rows {
     readonly isInside: boolean;
   })[];
   readonly marks: readonly (ToldMark & { readonly dot: Point; readonly box: Rect; readonly text: Label })[];
-  /** The green strip; null if the rule changes nothing that can be drawn. */
+  /** The green strip that shows what differs with the rule on; null if no difference can be drawn. */
   readonly saved: { readonly box: Rect; readonly marks: Rows['marks'] } | null;
 }
 
-/** Gives each lane as many rows as keep its labels apart. They fill the `room`, and exceed it if they must. */
+/** Lays out the lanes, giving each as many rows as keep its labels apart. The lanes fill the height `room`, and exceed it if they must. */
 export function rowsOf(told: ToldHistory, width: number, room: number): Rows {
   const { steps, xOf, hosted, barExtents, markExtents, savedExtents } = extentsOf(told, width);
   const lanes = orderedLanes(told);
@@ -44,7 +44,7 @@ export function rowsOf(told: ToldHistory, width: number, room: number): Rows {
   );
   const savedRows = savedExtents.length === 0 ? 0 : pack(rows, savedExtents);
   const total = counts.reduce((sum, count) => sum + count, savedRows);
-  // The words of an overlap stand in a wider gap, below the upper of its lanes.
+  // An overlap's label goes in a wider gap, below the upper of its two lanes.
   const laneOf = (bar: number) => lanes.findIndex(({ id }) => id === told.bars[bar]?.lane);
   const widened = new Set(told.overlaps.map((each) => Math.min(...each.bars.map(laneOf))));
   const gapsPx = (lanes.length + Math.sign(savedRows)) * LANE_GAP_PX + widened.size * WORDS_PX;

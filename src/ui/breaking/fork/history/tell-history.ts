@@ -16,7 +16,7 @@ import { brief } from '../../../strings/format.ts';
 import type { BarNames, Names } from '../../../strings/fork-words.ts';
 import { finished, laneName, words } from '../tell-fork.ts';
 
-/** How a bar is drawn. What is `owed` should have happened by now. */
+/** The style of a bar. `owed` is for something that should have happened by now. */
 export type Look = 'role' | 'halfway' | 'held' | 'fault' | 'down' | 'owed';
 
 const LOOKS: Readonly<Record<StateId, Look>> = {
@@ -42,7 +42,7 @@ const LOOKS: Readonly<Record<StateId, Look>> = {
   },
 };
 
-/** A step that only ends a state is a dot on its bar. */
+/** For events that only end a state, the state that they end. Such a card is drawn as a dot on that state's bar. */
 const ENDED_BY: { readonly [Kind in CardKind]?: StateId } = {
   'process.resumed': 'frozen',
   'pd.stepped-down': 'leads-pd',
@@ -56,19 +56,19 @@ export interface ToldBar {
   readonly to: SimTime | null;
   readonly look: Look;
   readonly label: string;
-  /** Its places in `History.bars`. Faults that begin and end together share a bar. */
+  /** The indexes in `History.bars` that this bar stands for. Faults that begin and end together share a bar. */
   readonly places: readonly number[];
 }
 
 export interface ToldMark {
   readonly lane: ProcessId;
   readonly at: SimTime;
-  /** Its card; null in the ending with the rule. */
+  /** The index of the mark's card; null for a mark of the run with the rule. */
   readonly card: number | null;
   readonly look: 'event' | 'step' | 'harm' | 'saved' | 'absent';
-  /** '' makes it a dot. */
+  /** The mark's label. With '' the mark is only a dot. */
   readonly label: string;
-  /** The bar, by index, that it begins or ends, and on which it stands. */
+  /** The index of the bar that this mark begins or ends, and is drawn on; else null. */
   readonly bar: number | null;
 }
 
@@ -80,14 +80,14 @@ export interface ToldHistory {
   readonly marks: readonly ToldMark[];
   readonly flights: readonly (Flight & { readonly label: string })[];
   readonly overlaps: readonly (Overlap & { readonly label: string })[];
-  /** With the rule. */
+  /** The marks that show what differs with the rule on. */
   readonly saved: readonly ToldMark[];
 }
 
-/** A harm that is noticed this soon after the last card is that card. */
+/** If the violation is reported this soon after the last card, that card is drawn as the violation. */
 const AT_ONCE_US = 100_000;
 
-/** A history in the language of the page, with nothing left to look up. */
+/** Returns a history with all its labels in the page's language, ready for layout. */
 export function tellHistory(fork: Fork, history: History, names: Names): ToldHistory {
   const { cards, origin } = fork;
   const markOf = (event: MarkEvent | undefined) => {
@@ -183,7 +183,7 @@ function joined(bars: readonly Bar[], labels: readonly string[]): ToldBar[] {
   });
 }
 
-/** Only a slow message has words. Where a quick one comes from is all that it says. */
+/** Returns a message's label. Only a slow message has one, since a quick one is drawn just to show its sender. */
 function flightLabel(flight: Flight): string {
   const { history, messages } = words();
   const name = [flight.kind, ...flight.types]

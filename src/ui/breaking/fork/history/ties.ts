@@ -8,11 +8,11 @@ import { type Label, NAMES_PX } from '../../../lanes/drawing.ts';
 import type { Rows } from './rows.ts';
 import type { ToldHistory } from './tell-history.ts';
 
-/** Something within this of a message's end has sent or received it. */
+/** A mark or bar within this time of an arrow's end counts as having sent or received the message. */
 const NEAR_US = 5_000;
 const NOWHERE = rect(0, 0, 0, 0);
 
-/** What ties lanes together: arrows, and the shade of an overlap. Words that find no free place are left out. */
+/** The connectors between a history's lanes: message arrows, and the shading of overlaps. A label that finds no free place is left out. */
 export interface Ties {
   readonly flights: readonly {
     readonly from: Point;
@@ -65,7 +65,7 @@ export function tiesOf(told: ToldHistory, rows: Rows, width: number): Ties {
   });
   const flights = lines.map(({ flight, from, to }) => {
     const w = widthOf(flight.label);
-    // Beside the line, on the side that it slopes away from.
+    // The label goes beside the arrow, on the side that the arrow slopes away from.
     const near = [0.5, 0.6, 0.4, 0.7, 0.3, 0.8, 0.2, 0.9, 0.1].flatMap((share) => {
       const [x, along] = [from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share];
       const side = Math.sign(to.y - from.y) * 9;
@@ -79,7 +79,7 @@ export function tiesOf(told: ToldHistory, rows: Rows, width: number): Ties {
   return { flights, overlaps: shaded };
 }
 
-/** An arrow ends at the edge of the mark or bar that it concerns, on the side of its other lane. */
+/** Returns the point where an arrow meets a lane: the edge of the mark or bar that it concerns, on the side that faces the other lane. */
 function anchorOf({ lanes, bars, marks, xOf }: Rows, lane: ProcessId, at: SimTime, other: ProcessId): Point {
   const middleOf = (id: ProcessId) => centre(lanes.find((each) => each.id === id)?.box ?? NOWHERE).y;
   const x = xOf(at, lane);

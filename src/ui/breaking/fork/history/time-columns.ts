@@ -3,14 +3,15 @@ import { US_PER_S } from '../../../../model/time.ts';
 import type { SimTime } from '../../../../model/time.ts';
 import type { ToldHistory } from './tell-history.ts';
 
-/** Gaps that are much shorter than this look alike. */
+/** The scale of the logarithmic time axis. Gaps much shorter than this get about the same width. */
 const SHORT_US = 2_000;
 
 export type XOf = (at: SimTime, lane?: ProcessId) => number;
 
 /**
- * Each step has a column of the same width, so that 50 ms and 3 s are both seen. Inside a column, the gaps between the ends of bars and
- * arrows grow with the logarithm of their length. Of steps at one moment, a lane takes the column of its own.
+ * Returns the function from time to x. Each step has a column of the same width, so that both 50 ms and 3 s are visible. Inside a column,
+ * the gaps between the ends of bars and arrows grow with the logarithm of their length. If several steps are at one time, each lane uses
+ * the column of its own step.
  */
 export function timeColumns(
   { moments, end, bars, flights }: ToldHistory,
