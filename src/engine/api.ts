@@ -33,7 +33,10 @@ export interface EngineOptions {
   readonly memoryBytes?: number;
   /** The ids of the checks to run; all of them by default. */
   readonly checks?: readonly string[] | undefined;
-  /** Somebody steers the run, so with `continueRun` it may last an hour. Otherwise it ends at `untilUs` all the same. */
+  /**
+   * True if a user steers the run, which may then last up to an hour after `continueRun`. Otherwise the run ends at `untilUs` even after
+   * `continueRun`.
+   */
   readonly isOpenEnded?: boolean;
 }
 
@@ -53,9 +56,9 @@ export interface Advanced {
 }
 
 export interface Caption {
-  /** Empty before the story's first beat. */
+  /** The text of the story's current caption; empty before the first. */
   readonly caption: string;
-  /** The text of a suggested action; empty when the beat has none. */
+  /** The text of a suggested action; empty if the caption has none. */
   readonly tryNext: string;
 }
 
@@ -78,12 +81,12 @@ export interface TraceFilter {
   readonly process: ProcessId | null;
   /** A substring of the record's English line or of its kind. */
   readonly text: string;
-  /** The worker sends the page no bytes of a sink. With this it sends the cells of queue messages. */
+  /** If set, the worker includes the cells of queue messages. By default it sends the page none of the bytes that a sink wrote. */
   readonly cells?: true;
 }
 
 export interface TraceWindow {
-  /** Oldest first. */
+  /** The matching records, oldest first. */
   readonly records: readonly TraceRecord[];
   /** The total number of matches, including those beyond the limit. */
   readonly matched: number;
@@ -107,29 +110,29 @@ export interface Engine {
   /** How many keyframes there are and the bytes they take; null without history. */
   readonly keyframes: { readonly count: number; readonly bytes: number } | null;
   readonly state: RunState;
-  /** `state` is not `running`: nothing more will happen. */
+  /** True if `state` is not `running`, so nothing more will happen. */
   readonly ended: boolean;
-  /** An upper estimate of the run's memory, which is held against the budget. */
+  /** An upper estimate of the run's memory, which is compared with the budget. */
   readonly memoryBytes: number;
-  /** Its workloads have ended, and it has come to rest with no command left. */
+  /** True once the workloads have ended and the run is idle with no command left. */
   readonly drained: boolean;
-  /** It has been at rest but for the commands that were left or expected. */
+  /** True if the run has been idle at some point, apart from commands that were still scheduled or expected. */
   readonly hasBeenQuiet: boolean;
-  /** A rolling restart is under way. */
+  /** True while a rolling restart is under way. */
   readonly isRolling: boolean;
   /**
-   * No command is left, no workload is running, no request is open, no write is on its way, and every changefeed and view has caught
+   * True if no command is left, no workload is running, no request is open, no write is in flight, and every changefeed and view has caught
    * up. A run needs no workload for this. After a disaster it means that no command is left and no recovery is under way.
    */
   readonly atRest: boolean;
-  /** An `expectRecovery` has been carried out, and has no verdict yet. */
+  /** True if an `expectRecovery` has been carried out and has no verdict yet. */
   readonly owesRecovery: boolean;
   /** Upstream Regions whose replicas do not all hold the same log and data at the cursor; none after a disaster. */
   readonly unequalRegions: readonly RegionId[];
   /** Queue items handled up to the cursor. */
   readonly events: number;
   readonly traceLength: number;
-  /** Sixteen hex digits over the whole trace up to the cursor. */
+  /** A hash of the whole trace up to the cursor, as sixteen hex digits. */
   readonly fingerprint: string;
   readonly refusals: readonly Refusal[];
   readonly violations: readonly Violation[];
@@ -138,13 +141,16 @@ export interface Engine {
    * must not call the engine.
    */
   onRecord: ((record: TraceRecord) => void) | null;
-  /** Called each time a "sometimes" mark is reached. Like `onRecord`, it is not called during a replay and must not call the engine. */
+  /**
+   * Called each time a coverage point ("sometimes") is reached. Like `onRecord`, it is not called during a replay and must not call the
+   * engine.
+   */
   onSometimes: SometimesListener | null;
 
   /**
-   * Runs to `until` or to the end of the run, handling at most `itemsMax` queue items (unlimited by default). Call it again until
-   * `at` equals `until` or `ended` is true. With `sparse` it keeps fewer keyframes: it arrives sooner, and later seeks into this
-   * stretch replay more.
+   * Runs to `until` or to the end of the run, handling at most `itemsMax` queue items (unlimited by default). Call it again until `at`
+   * equals `until` or `ended` is true. With `sparse` it keeps fewer keyframes: it arrives sooner, and later seeks into this range replay
+   * more.
    */
   advance(until: SimTime, itemsMax?: number, sparse?: boolean): Advanced;
   /** Handles one queue item or command, or runs through the next message delivery or the next Raft tick. */
@@ -168,13 +174,13 @@ export interface Engine {
   /** Carries `action` out at the cursor, or says why that is impossible. Acting in the past discards everything after the cursor. */
   act(action: Action): Result<null, RefusalStatement>;
   /**
-   * While commands are expected, the run does not drain. An action after it has drained makes the engine compute it again from
-   * there, and without history from the start, so a caller who acts often says so first.
+   * Declares that more actions will come, which keeps the run from draining. An action on a drained run makes the engine recompute it from
+   * where it drained, or from the start without history, so a caller that acts often should call this first.
    */
   expectCommands(expects: boolean): void;
   /** Why `action` is impossible now, null when it is possible. */
   impossible(action: Action): RefusalStatement | null;
-  /** When a merge that was just asked for will freeze its Region; null if not soon. Needs `history`. */
+  /** When a merge that was just requested will freeze its Region; null if not soon. Needs `history`. */
   freezesAt(region: RegionId): SimTime | null;
 
   frame(): Frame;
@@ -188,22 +194,25 @@ export interface Engine {
   trace(filter: TraceFilter): TraceWindow;
   /** Writes and checkpoints between two moments, up to `newest`; needs `history`. */
   journal(from: SimTime, to: SimTime): JournalWindow;
-  /** Raft messages that ended their way after `after` and up to the cursor; empty without `history`. A large run gives a sample. */
+  /**
+   * Returns the Raft messages that arrived or were lost after `after` and up to the cursor; empty without `history`. A large run gives only
+   * a sample.
+   */
   delivered(after: SimTime, favourite: RegionId): readonly RaftMessageRow[];
   /** Compares the run with and without some commands, on two copies; needs `history`. */
   experiment(spec: ExperimentSpec): Experiment;
-  /** Follows the first put to a Region from a moment on, on a copy; needs `history`. */
+  /** Follows the first put to a Region after `from`, on a copy of the run; needs `history`. */
   followWrite(from: SimTime, region: RegionId): WriteFollower;
-  /** Every item handled in `[from, to]`, with its cause. It replays that interval on a copy, and so needs `history`. */
+  /** Every item handled in `[from, to]`, with its cause. Replays that interval on a copy of the run, and so needs `history`. */
   spaceTime(from: SimTime, to: SimTime): SpaceTime;
-  /** Full detail of one thing, in English; null when there is no such thing. */
+  /** The full details of one entity, in English; null if it does not exist. */
   inspect(ref: EntityRef): Inspection<string> | null;
-  /** The same as statements, which the page puts into its own language. */
+  /** Like `inspect`, but returns statements, which the page formats in its own language. */
   details(ref: EntityRef): Inspection | null;
   report(): Report;
   /** What changefeeds have written to queues, object stores and databases, as files. */
   written(): readonly WrittenFile[];
-  /** A history of what clients do from now on. Hand it every record; it cannot follow a seek. */
+  /** Starts a history of the clients' operations from now on. Pass every record to its `observe`; it cannot follow a seek. */
   clientHistory(): { observe(record: TraceRecord): void; lines(): string[] };
   /** The transactions that an SQL database has executed after `since`; null if `process` is no such database. */
   committed(process: ProcessId, since: Followed): Committed | null;

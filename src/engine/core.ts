@@ -64,7 +64,7 @@ import { findFreeze } from './experiment/find-freeze.ts';
 import { CaptionFinder } from './experiment/caption-finder.ts';
 import type { LagId, LagWaterfall, WriteId } from '../model/waterfall.ts';
 
-/** Items that one `step` to the next message or tick may take: more means that there is none. */
+/** The most queue items that one `step` handles in search of the next message or tick, before it assumes that there is none. */
 const STEP_ITEMS_MAX = 100_000;
 
 interface History {
@@ -76,13 +76,13 @@ interface History {
   readonly delivered: Delivered;
 }
 
-/** Builds the cluster of a document and stands at time 0. Fails with one line when it cannot be built. */
+/** Builds the cluster of a document, and returns an engine core at time 0. Fails with a one-line message if the cluster cannot be built. */
 export function createCore(scenario: ScenarioDoc, options: EngineOptions): Result<EngineCore> {
   const started = startRun(scenario, options.history, options.memoryBytes);
   return started.ok ? ok(new EngineCore(started.value, options)) : started;
 }
 
-/** Plays, seeks and changes a run. It has no English: `readings.ts` has that, and `engine.ts` joins the two. */
+/** Plays, seeks and changes a run. Contains no English text: `readings.ts` has that, and `engine.ts` joins the two. */
 export class EngineCore implements Omit<
   Engine,
   'inspect' | 'details' | 'written' | 'report' | 'trace' | 'runUntil' | 'clientHistory'
@@ -92,16 +92,16 @@ export class EngineCore implements Omit<
   private readonly history: History | null;
   private newestAt: SimTime = 0;
   private newestHandled = 0;
-  /** Marks up to this ordinal have been reached before: a replay does not announce them again. */
+  /** How many hits of coverage points have been reported. A replay does not report them again. */
   private newestSometimes = 0;
   private analysisHistory: AnalysisHistory;
-  /** As of the newest moment. */
+  /** The run's idle state at the newest computed moment. */
   private rest = RESTLESS;
   private readonly prints = new PrintLog();
   private given: ScenarioDoc;
-  /** The page is sent the marks only when they are another array. */
+  /** Caches the timeline marks with their caption text filled in, because the page is sent the marks whenever the array's identity changes. */
   private wordedMarks = new WeakMap<readonly MarkRow[], readonly MarkRow[]>();
-  /** What the run is played up to just now. */
+  /** The condition that `advanceUntil` is waiting for; null outside that call. */
   private waiting: Waiting | null = null;
   onRecord: ((record: TraceRecord) => void) | null = null;
   onSometimes: SometimesListener | null = null;
@@ -140,7 +140,7 @@ export class EngineCore implements Omit<
     return this.document;
   }
 
-  /** The document as it is saved and shared: a continued run keeps the end that it would have without its continuation. */
+  /** The document as it is saved and shared. After `continueRun` it keeps its original end time. */
   get savedDoc(): ScenarioDoc {
     return { ...this.given, commands: this.document.commands };
   }
@@ -222,7 +222,7 @@ export class EngineCore implements Omit<
   /* ---- moving --------------------------------------------------------------------------------------- */
 
   advance(goal: SimTime, itemsMax = Infinity, sparse = false): Advanced {
-    // Simulated time is whole; a viewer's cursor may be between two microseconds.
+    // Simulated time is in whole microseconds, but the page's playhead may be fractional.
     const until = Math.floor(goal);
     let handled = 0;
     const { history, run } = this;
@@ -251,7 +251,7 @@ export class EngineCore implements Omit<
   ): Advanced & { readonly met: string | null } {
     const waiting = new Waiting(condition, this.run, describe);
     this.waiting = waiting;
-    // A caption at a fixed time happens by itself: nothing in the trace tells of it.
+    // A caption at a fixed time leaves no trace record, so stop at its time explicitly.
     const beats = condition.on === 'caption' ? this.document.beats : [];
     const timedAt = Math.min(...beats.flatMap(({ on }) => ('at' in on && on.at > this.at ? on.at : [])));
     try {
@@ -268,7 +268,7 @@ export class EngineCore implements Omit<
       const { handled } = this.run.world;
       if (!this.run.step()) break;
       if (what === 'event') break;
-      // Items of processes that are down pass by in silence; only what was handled counts.
+      // Items for processes that are down are dropped silently; only a handled item counts.
       const isIt =
         what === 'message' ? next?.type === 'deliver' : next?.type === 'timer' && next.timer?.kind === 'tick';
       if (isIt && this.run.world.handled > handled) break;
@@ -283,7 +283,7 @@ export class EngineCore implements Omit<
   }
 
   act(action: Action): Result<null, RefusalStatement> {
-    // A command of a moment comes after everything else of that moment, now as in every replay.
+    // Finish the current moment first: a command runs after everything else at its time, as it will in every replay.
     this.advance(this.at);
     if (this.ended && !this.revives(action)) return fail(['no.run-left']);
     const reason = this.impossible(action);
@@ -328,20 +328,20 @@ export class EngineCore implements Omit<
     const differsAt = firstDifference(document.commands, sorted);
     const { at } = this;
     this.setCommands(sorted);
-    // The last command decides when the run drains.
+    // The time of the last command decides when the run drains, so a change to it can change earlier records.
     const [lastBefore, last] = [lastCommandAt(document), lastCommandAt(this.document)];
     const drainsAt =
       lastBefore === last
         ? Infinity
         : Math.max(this.rest.firstQuietAt ?? Infinity, Math.min(lastBefore, last));
-    // Whether it is continued decides whether it ends.
+    // Adding or removing `continueRun` changes whether and when the run ends.
     const isEndMoved = document.commands.some(isContinuation) !== sorted.some(isContinuation);
     const endsAt = isEndMoved
       ? Math.min(this.rest.firstQuietAt ?? Infinity, this.newestAt, untilUs)
       : Infinity;
     const from = Math.min(differsAt, drainsAt, endsAt);
     if (from > this.newestAt) return ok(null);
-    // Nothing before the first difference changes; all of its own moment is done anew.
+    // Everything before the first difference is kept; the whole moment of that difference is recomputed.
     this.restore(from - 1);
     if (from > 0) this.advance(from - 1);
     this.cut();
@@ -349,7 +349,7 @@ export class EngineCore implements Omit<
     return ok(null);
   }
 
-  /** Takes another title and other captions. False if one waits for a new event, which only a new run can count. */
+  /** Replaces the run's title and captions. Returns false if a caption waits for a new kind of event, which only a new run can count. */
   retell({ title, shows, beats }: ScenarioDoc): boolean {
     if (!this.run.watch.beats.follows(beats)) return false;
     this.given = { ...this.given, title, shows, beats };
@@ -358,7 +358,7 @@ export class EngineCore implements Omit<
     return true;
   }
 
-  /** A violation and the memory budget end a run for good. */
+  /** True if `action` continues a run that has ended. A run that a violation or the memory budget stopped cannot be continued. */
   private revives(action: Action): boolean {
     return (
       isContinuation(action) &&
@@ -432,10 +432,10 @@ export class EngineCore implements Omit<
     return this.analysisHistory.analysis.heat.window(from, to, columnsMax, bandsMax);
   }
 
-  /** Without `describe`, a filter's text is looked for only in the kinds of events. */
+  /** Returns the trace records that match `filter`. Without `describe`, the filter's text is matched only against event kinds. */
   search(filter: TraceFilter, describe?: Describe): TraceWindow {
     if (this.history === null) return { records: [], matched: 0, oldestKept: this.traceLength };
-    // Of the cursor's own moment, what it has not reached yet is not shown.
+    // Leave out records at the cursor's own time that the run has not reached yet.
     const end = filter.before <= this.at ? this.traceLength : Infinity;
     const { keyframes, trace } = this.history;
     return trace.window({ ...filter, describe }, end, (n, at) =>
@@ -474,7 +474,7 @@ export class EngineCore implements Omit<
   }
 
   followWrite(from: SimTime, region: RegionId): WriteFollower {
-    // The follower covers new ground in slices, so that the run itself does not wait for it.
+    // The follower computes beyond the newest moment in slices, so that the main run does not wait for it.
     return new WriteFollower(this.copyAt(Math.min(from, this.newestAt)), this.past.journal, from, region);
   }
 
@@ -555,10 +555,10 @@ export class EngineCore implements Omit<
     return must(this.history, 'history of an engine that is asked about the past');
   }
 
-  /** A copy of the run at a moment, or before its first item for −1. Nobody judges what it does from there. */
+  /** Returns a copy of the run at `at`, or before its first item if `at` is −1. No checks run on the copy. */
   copyAt(at: SimTime): Run {
     const copy = this.past.keyframes.nearest(at, this.document);
-    // Over known ground it repeats the violations that were found, so that its records keep their numbers.
+    // While it replays, the copy repeats the violations that were found, so that its records keep their numbers.
     if (at >= 0) this.givenUp(copy).advance(Math.min(at, this.newestAt), Infinity);
     copy.witness = null;
     if (at > this.newestAt) copy.advance(at, Infinity);
@@ -574,7 +574,7 @@ export class EngineCore implements Omit<
     this.listen();
   }
 
-  /** Computes the run again from before `from` up to the cursor, where `executed` commands are done. The servers do the same as before. */
+  /** Recomputes the run from just before `from` up to the cursor, at which `executed` commands are done. The servers behave as before. */
   private redo(from: SimTime, executed: number): void {
     const { at, newestSometimes, onRecord, options } = this;
     const { expectsCommands, world } = this.run;
@@ -601,18 +601,18 @@ export class EngineCore implements Omit<
     this.onRecord = onRecord;
   }
 
-  /** A copy of the run that goes over known ground once more and is given up. */
+  /** Prepares a temporary copy of the run for a replay: it repeats earlier findings and runs no checks. */
   private givenUp(copy: Run): Run {
     copy.witness = this.analysisHistory.memory;
     return copy;
   }
 
-  /** What the run is played up to has come. */
+  /** True once the condition of `advanceUntil` is met. */
   private get hasMet(): boolean {
     return this.waiting !== null && this.waiting.met !== null;
   }
 
-  /** After moving: is this new ground? */
+  /** Call after advancing. If the run is at its newest moment, records that, and saves a keyframe if one is due. */
   private note(spacing = ITEMS_BETWEEN): void {
     const { world } = this.run;
     if (world.handled < this.newestHandled || world.now < this.newestAt) return;
@@ -626,7 +626,7 @@ export class EngineCore implements Omit<
     this.analysisHistory.maybeKeep();
   }
 
-  /** What was computed beyond the cursor is not the future any more; neither are the commands in it. */
+  /** If the cursor is in the past, discards everything computed beyond it, including the commands there. */
   private dropFuture(): void {
     const { history, run } = this;
     const isPast = run.world.handled < this.newestHandled || run.world.now < this.newestAt;
@@ -635,7 +635,7 @@ export class EngineCore implements Omit<
     this.cut();
   }
 
-  /** The cursor's moment is the newest: what was computed beyond it is forgotten. */
+  /** Discards everything computed beyond the cursor, which becomes the newest moment. */
   cut(): void {
     const { history, run } = this;
     this.prints.truncate(run.sampledAt);
@@ -678,7 +678,7 @@ export class EngineCore implements Omit<
   }
 }
 
-/** Of the commands that the run must carry out before it can drain; −1 without any. */
+/** The time of the last command that the run must carry out before it can drain; −1 if there is none. */
 function lastCommandAt({ commands, untilUs }: ScenarioDoc): SimTime {
   const end = commands.findIndex((command) => command.at > untilUs || !keepsFromDraining(command));
   return commands[(end < 0 ? commands.length : end) - 1]?.at ?? -1;

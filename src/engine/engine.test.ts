@@ -109,7 +109,7 @@ describe('the end of a run', () => {
     expect(['causality', 'stamped-under-leadership']).toContain(first?.check);
     expect(engine.report().ok).toBe(false);
     expect(engine.marks().some((mark) => mark.kind === 'violation' && mark.says === first?.says)).toBe(true);
-    // Going back and running on ends at the same place.
+    // Seeking back and running forward again ends in the same state.
     const { at: moment, fingerprint } = engine;
     engine.seek(moment - 200 * MS);
     expect(engine.state).toBe('running');

@@ -12,13 +12,13 @@ import { ClientHistory } from './export/client-history.ts';
 import { describe, details, report, written } from './readings.ts';
 import { startRun } from './run/start.ts';
 
-/** Builds the cluster of a document and stands at time 0. Fails with one line when it cannot be built. */
+/** Builds the cluster of a document, and returns an engine at time 0. Fails with a one-line message if the cluster cannot be built. */
 export function createEngine(scenario: ScenarioDoc, options: EngineOptions): Result<Engine> {
   const started = startRun(scenario, options.history, options.memoryBytes);
   return started.ok ? ok(new WholeEngine(started.value, options)) : started;
 }
 
-/** The core together with its readings. The page's worker has the core alone, and loads the readings when it is first asked for one. */
+/** The engine core together with the queries of `readings.ts`. The page's worker has only the core, and loads those queries on first use. */
 class WholeEngine extends EngineCore implements Engine {
   inspect(ref: EntityRef): ReturnType<Engine['inspect']> {
     const found = details(this, ref);

@@ -12,7 +12,7 @@ import { lighter, storyOf } from './testing.ts';
 const CONTINUE: Action = { do: 'continueRun' };
 const ALONE = { keeps: 'nothing', continues: 'always' } as const;
 const DRAINS = changed(storyOf('full-hands', { commands: [] }), [], ['workload[0].endAtUs=1s', 'untilUs=6s']);
-/** It still answers more than 50 writes in the two seconds that a run goes on for at least. */
+/** A lighter load, which still has more than 50 writes answered in the two seconds for which a run continues at least. */
 const LIGHT = lighter(DRAINS, 3);
 
 function openAt(scenario: ScenarioDoc, at: number, history = true): Engine {

@@ -7,7 +7,7 @@ import { english } from '../model/words/index.ts';
 import { put } from '../model/words/statement.ts';
 
 interface Told {
-  /** What became of changefeeds, without moments. */
+  /** The state changes of the changefeeds, without their times. */
   readonly changefeeds: readonly string[];
   readonly versionsCollected: number;
   readonly violated: readonly string[];

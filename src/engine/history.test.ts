@@ -92,7 +92,7 @@ describe('keyframes', () => {
     const prints: { readonly at: number; readonly print: string }[] = [];
     for (let moment = 0; moment < 6_000_000; moment += rng.between(1, 400_000)) {
       run.advance(moment, Infinity);
-      // Only its count decides when the next one is kept.
+      // Only the count of handled items decides when the next keyframe is kept.
       run.world.handled += ITEMS_BETWEEN;
       frames.maybeKeep(run);
       prints.push({ at: run.world.now, print: run.world.fingerprint.hex() });
@@ -129,7 +129,7 @@ describe('keyframes', () => {
       list.reduce((sum, gap) => sum + gap, 0) / list.length;
     const half = Math.floor(gaps.length / 2);
     expect(average(gaps.slice(1, half))).toBeGreaterThan(1.3 * average(gaps.slice(half)));
-    // Those that lost their base are whole again.
+    // Keyframes whose base was dropped can still be restored.
     for (const moment of moments) expect(frames.nearest(moment, scenario).world.now).toBe(moment);
     const { count } = frames;
     frames.truncate(run);
@@ -165,7 +165,7 @@ describe('the trace of the far past', () => {
     for (const at of [1_000_000, 5_000_001]) {
       const before = all.filter((each) => each.at <= at);
       const wanted = before.slice(-ALL.limit);
-      // Asked from the edge, then with the cursor there, then with the cursor a little further.
+      // Query with the cursor at the newest moment, then at `at`, then a little later.
       expect(engine.trace({ ...ALL, before: at }).records).toEqual(wanted);
       engine.seek(at);
       expect(engine.trace({ ...ALL, before: at }).records).toEqual(wanted);
@@ -188,7 +188,7 @@ test('a merge can be kept in a keyframe although its source’s log was restored
   const engine = built.value;
   // While store 3 is down, the merge's entry carries the entries of Region 4 that this store lacks.
   engine.advance(7_000_000);
-  // Before the next log compaction, which store 3 would have to confirm first.
+  // Seek to before the next log compaction, which store 3 would have to confirm first.
   engine.seek(4_909_959);
   expect(engine.act({ do: 'mergeRegion', region: 4, target: 5 }).ok).toBe(true);
   engine.advance(10_000_000);

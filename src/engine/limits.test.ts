@@ -12,9 +12,9 @@ import { engineOf, storyOf } from './testing.ts';
 interface Case {
   readonly limits: readonly LimitId[];
   readonly story: string;
-  /** As for `--set`. */
+  /** Settings written as for `--set`. */
   readonly set?: readonly string[];
-  /** Takes the place of the story's script. Lines are as for `--do`, without `at=`. */
+  /** Replaces the story's script. Lines are written as for `--do`, without `at=`. */
   readonly script?: readonly string[];
 }
 
@@ -197,7 +197,7 @@ describe.each(CASES)('$story with $limits', (each) => {
     expect(engine.refusals).toEqual([]);
     expect(engine.violations).toEqual([]);
     expect(engine.ended).toBe(false);
-    // A larger value need not be reached.
+    // Only a limit of 1 must be reached; a larger value need not be.
     if (value === 1) expect(each.limits.filter((id) => !marks.has(`limit.${id}`))).toEqual([]);
   });
 });

@@ -4,7 +4,7 @@ import { Played, variantOf } from './recovery/testing.ts';
 
 const LOCK_FREE = 'config.cdc.rawResolvedTs=lock-free';
 
-/** By Region: the whole seconds of its newest resolved ts. */
+/** The newest resolved ts of each Region, in whole seconds. */
 function resolvedS(run: Played): number[] {
   return [1, 2, 3, 4].map((region) => {
     const newest = run.all('cdc.resolved').findLast(({ regions }) => regions.includes(region));

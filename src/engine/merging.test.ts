@@ -2,9 +2,9 @@ import { expect, test } from 'vitest';
 import { replay } from './incidents/testing.ts';
 
 /**
- * Store 5 catches up on Region 1 by a snapshot from an agent, so the leader does not know where that log begins, and prepares a merge
- * that store 5 cannot commit. Then store 5 leads the source, and store 2 needs a snapshot: one of a merging Region would not say that it
- * merges, and its owner would miss the rollback.
+ * Store 5 catches up on Region 1 by a snapshot from an agent, so the leader does not know where that log begins, and prepares a merge that
+ * store 5 cannot commit. Then store 5 leads the source, and store 2 needs a snapshot. A snapshot of a merging Region would not say that it
+ * is merging, and its receiver would miss the rollback.
  */
 test('a Region gives no snapshot while it is being merged', () => {
   const stores = ['az-1', 'az-2', 'az-3', 'az-3', 'az-3'].map((zone) => ({ az: zone }));

@@ -10,7 +10,7 @@ const { cluster } = storyOf('pd-failover-and-back');
 const APART: Partial<ScenarioDoc> = {};
 const INSIDE: Partial<ScenarioDoc> = { cluster: { ...cluster, etcd: null } };
 
-/** A PD of three members in the engine: what the stories do not show. */
+/** Plays a run with a PD of three members, for cases that the stories do not show. */
 function run(commands: readonly ScenarioCommand[], untilUs: number, changes = APART): Outcome {
   const engine = engineOf(storyOf('pd-failover-and-back', { commands, untilUs, ...changes }), false);
   const records: TraceRecord[] = [];

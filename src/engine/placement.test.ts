@@ -21,7 +21,7 @@ function parsed(cluster: object, pd: object = {}, store: object = {}) {
   return parseScenario({ v: 1, id: 'placement', untilUs: 120 * S, cluster: usual, config });
 }
 
-/** An idle cluster on fast clocks. Lines are as for `--do`, without `at=`. */
+/** Starts an idle cluster on fast timers. Script lines are written as for `--do`, without `at=`. */
 function started(scenario: ReturnType<typeof parsed>, ...script: string[]) {
   if (!scenario.ok) throw new Error(scenario.error);
   const commands = script.map((line) => {
@@ -41,7 +41,7 @@ function started(scenario: ReturnType<typeof parsed>, ...script: string[]) {
   };
   const leadersAt = (seconds: number) =>
     [...new Set(at(seconds).map((row) => row.leader))].sort((a, b) => a - b);
-  /** Of each Region: `*` leads, `L` is a learner. */
+  /** Formats the stores of each Region: `*` marks the leader, and `L` a learner. */
   const layoutAt = (seconds: number) =>
     at(seconds).map(({ id, leader, stores }) => {
       const learners = engine.frame().peers.filter(({ region, learner }) => region === id && learner);
@@ -109,7 +109,7 @@ const WITH_TIFLASH = [
   ...['az-1', 'az-2'].map((zone) => ({ az: zone, labels: { engine: 'tiflash' } })),
 ];
 
-/** So many Regions of one size, all on the same stores. */
+/** Builds `count` Regions of one size, all on the same stores. */
 function regionsOn(stores: readonly number[], count: number, mib: number) {
   return {
     splitKeys: Array.from({ length: count - 1 }, (_, i) => `k${10 + i}`),
@@ -405,7 +405,7 @@ describe('stores of unequal size', () => {
   });
 
   it('take the replicas of a store that leaves until they are low on space, and a larger store takes the rest', () => {
-    // 80 GiB may be used: 20 by other files, and 8 by each replica.
+    // 80 GiB of the disk may be used: other files take 20, and each replica 8.
     const scenario = pair({}, disk(100, { otherMib: 20 * GIB, ratio: 2 }), {
       schedulers: [],
       fewReplicas: 0,
@@ -443,7 +443,7 @@ it('a store receives snapshots no faster than the snapshot rate, and each only o
   const led = regions.map((region, i) => ({ ...region, leader: region.voters[i % 3] }));
   const scenario = parsed({ splitKeys, regions: led }, { storeLimitPerMinute: 6_000 });
   const run = started(scenario, '1s deleteStore store=1');
-  // Three stores send, each one a second.
+  // Three stores send snapshots, one per second each.
   run.at(6);
   expect(
     run.events.filter((event) => event.kind === 'raft.snapshot-applied' && event.store === 2),

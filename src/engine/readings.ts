@@ -6,7 +6,7 @@ import type { EngineCore } from './core.ts';
 import { inspect } from './frames/inspect.ts';
 import { writtenIn } from './frames/servers.ts';
 
-/** What is read from a run for people: inspections, the report, files, and events in English. A run plays without any of it. */
+/** The human-readable queries of a run: inspections, the report, files, and events in English. A run plays without this module. */
 
 export { describe } from '../model/describe.ts';
 

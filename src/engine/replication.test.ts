@@ -6,7 +6,7 @@ import { engineOf, loadedUntil, storyOf } from './testing.ts';
 
 const MS = 1_000;
 const S = 1_000 * MS;
-/** When the fault of each row begins; the cluster is calm by then. */
+/** When the fault of each test case begins; the cluster has settled by then. */
 const FAULT = 600 * MS;
 
 /** A story without its script. Its load outlasts the last repair, and the replicas then have time to catch up. */
@@ -14,12 +14,12 @@ function briefly(id: string): ScenarioDoc {
   return loadedUntil(storyOf(id, { commands: [], beats: [], untilUs: FAULT + 4 * S }), FAULT + 2.6 * S);
 }
 
-/** Two voters in zones 1 and 2, one in zone 3. Store 1 leads, store 3 passes on to store 4. */
+/** The healthy scenario: two voters in each of zones 1 and 2, and one in zone 3. Store 1 leads, and store 3 relays to store 4. */
 const CALM = briefly('fr-2-2-1');
 const { config } = CALM;
 const HEARTBEAT = config.raft.tickUs * config.raft.heartbeatTicks;
 const ELECTION = config.raft.tickUs * config.raft.electionTicks;
-/** There and back between zones, both disks, and what a long tail adds. */
+/** A bound for one round of replication: a round trip between zones, both disks, and the long tail of latency. */
 const ROUND_TRIP = 2 * config.net.crossAzUs + 5 * MS;
 /** Four threads write at random, so this long may pass without a write. */
 const CALM_GAP = 60 * MS;
@@ -30,7 +30,7 @@ interface Lag {
 }
 
 interface Outcome {
-  /** Each time a store had something new on disk: how old that was since it entered a leader's log. */
+  /** For each store, a point whenever it persisted new entries: their age since they entered a leader's log. */
   readonly lags: ReadonlyMap<number, readonly Lag[]>;
   readonly leaders: readonly number[];
   readonly records: readonly TraceRecord[];
@@ -61,7 +61,7 @@ function run(scenario: ScenarioDoc): Outcome {
   return { lags, leaders, records };
 }
 
-/** For how long at a time a store got nothing between two moments. */
+/** Returns the lengths of the periods between `from` and `until` in which a store persisted nothing. */
 function gaps(outcome: Outcome, store: number, from: number, until: number): number[] {
   const moments = (outcome.lags.get(store) ?? []).map(({ at }) => at).filter((at) => at > from && at < until);
   return [from, ...moments].map((at, i) => (moments[i] ?? until) - at);
@@ -72,7 +72,7 @@ function link(from: number, to: number): ScenarioCommand {
   return { at: FAULT, do: 'fault', id: 'f', fault: 'cut-link', with: ends };
 }
 
-/** Nothing passes any more between these stores and the others. */
+/** Returns commands that cut every link between these stores and the others. */
 function apart(...stores: readonly number[]): readonly ScenarioCommand[] {
   const others = [1, 2, 3, 4, 5].filter((store) => !stores.includes(store));
   return stores.flatMap((from) =>
@@ -90,13 +90,13 @@ function withSettings(
   };
 }
 
-/** A voter per zone, stores 1 to 3, and a learner beside each, stores 4 to 6. */
+/** A scenario with one voter per zone on stores 1 to 3, and a learner beside each on stores 4 to 6. */
 const LEARNERS = briefly('fr-three-az-learners');
 
-/** What goes wrong, whom it concerns, and for how long that one gets nothing at most. */
+/** A test case: what goes wrong, which store it affects, and the bounds on how long that store gets no entries. */
 interface Row {
   readonly event: string;
-  /** Where it does not happen to the five voters. */
+  /** The scenario, if not the default with five voters. */
   readonly scenario?: ScenarioDoc;
   readonly commands: readonly ScenarioCommand[];
   readonly store: number;
@@ -174,7 +174,7 @@ const MATRIX: readonly Row[] = [
   },
 ];
 
-/** Two seconds later all is mended that still is not. */
+/** Returns commands that repair, two seconds after the fault, whatever is still broken. */
 function mends(commands: readonly ScenarioCommand[]): readonly ScenarioCommand[] {
   const at = FAULT + 2 * S;
   return commands.flatMap((broken): readonly ScenarioCommand[] => {
@@ -229,7 +229,7 @@ describe('without a fault, no target is thought to have missed', () => {
     ...modes.map(
       (mode) => ({ mode, relayAfter: 'fsync', leaderLeaseUs: config.raft.leaderLeaseUs }) as const,
     ),
-    // Every read then sends a heartbeat.
+    // Without a lease, every read sends a heartbeat.
     { mode: 'broadcast', relayAfter: 'append', leaderLeaseUs: 0 } as const,
   ];
 
@@ -276,7 +276,7 @@ describe('a zone whose replicas were away for longer than the log reaches back',
 });
 
 describe('group commit', () => {
-  /** Three voters, two of them with the leader: a majority needs no other zone. */
+  /** A scenario with three voters, two of them in the leader's zone, so that a majority needs no other zone. */
   const NEAR = loadedUntil({ ...CALM, untilUs: 2 * S }, 1.5 * S);
   const cluster = {
     ...NEAR.cluster,
@@ -284,14 +284,14 @@ describe('group commit', () => {
     replicas: 3,
   };
 
-  /** For each commit of the leader, on how many zones' disks the entry was by then. */
+  /** For each commit of the leader, the number of zones that had the entry on disk by then. */
   function zonesAtCommit(mode: 'leader' | 'broadcast', groupCommit: boolean): readonly number[] {
     const { records } = run({ ...withSettings(NEAR, { mode, groupCommit }), cluster });
     const disks = [0, 0, 0];
     const counts: number[] = [];
     for (const { at, event } of records) {
       if (event.kind === 'raft.persisted') disks[event.store - 1] = event.index;
-      // By then the stores have asked where everybody is.
+      // Skip the first second, in which the stores learn each other's zones.
       if (event.kind !== 'raft.committed' || event.store !== 1 || at < S) continue;
       const zones = new Set(
         cluster.stores.filter((_, i) => (disks[i] ?? 0) >= event.index).map(({ az: zone }) => zone),

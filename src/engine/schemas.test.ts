@@ -30,7 +30,7 @@ function played(
       events.find((event) => event.kind === kind),
       kind,
     );
-  /** Until the target has everything, and the captures have stopped the spans of tables that are gone. */
+  /** Plays on until the target has everything, and the captures have stopped the spans of dropped tables. */
   const drain = () => {
     while (!engine.drained && !engine.ended) engine.advance(engine.at + S);
     engine.advance(engine.at + S);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { replay, WRITERS } from './incidents/testing.ts';
 
 test('a follower traces the commit of entries that arrive together with a snapshot', () => {
-  // The snapshot is so slow that the leader stops waiting and sends the next entry. A pause brings both into one poll.
+  // The snapshot is so slow that the leader stops waiting and sends the next entry. Pausing the store makes it receive both in one poll.
   const { all, first, engine } = replay({
     seconds: 12,
     workload: [{ ...WRITERS, endAtUs: '1.5s' }],

@@ -6,7 +6,7 @@ import { engineOf, storyOf } from './testing.ts';
 
 const S = 1_000_000;
 
-/** The changefeed scans again after the transfer, and then has rows to read. */
+/** A story whose changefeed scans again after a leader transfer, and then has rows to read. */
 const SCANNING = storyOf('first-light', {
   limits: { 'cdc.scan-chunk': 1 },
   commands: [{ at: 1.5 * S, do: 'transferLeader', region: 2, store: 3 }],
@@ -19,7 +19,7 @@ function listenTo(engine: Engine): Parameters<SometimesListener>[] {
   return heard;
 }
 
-/** What a run announces that is played straight to `until`. */
+/** Returns the coverage points that a run reports when it is played straight to `until`. */
 function marksOf(scenario: ScenarioDoc, until: number): Parameters<SometimesListener>[] {
   const engine = engineOf(scenario, false);
   const heard = listenTo(engine);

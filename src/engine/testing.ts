@@ -10,12 +10,12 @@ import { createEngine } from './index.ts';
 
 const MS = 1_000;
 
-/** A story of the library with some of it changed. Tests only. */
+/** Returns a story of the library with some fields changed. Tests only. */
 export function storyOf(id: string, changes: Partial<ScenarioDoc> = {}): ScenarioDoc {
   return { ...must(libraryDoc(id), `story ${id}`), ...changes };
 }
 
-/** With threads that think so many times as long: most events of a run are those of its load. Tests only. */
+/** Returns the scenario with think times multiplied by `times`, since most events of a run come from its load. Tests only. */
 export function lighter(scenario: ScenarioDoc, times: number): ScenarioDoc {
   const workload = scenario.workload.map((load) =>
     'thinkUs' in load ? { ...load, thinkUs: times * load.thinkUs } : load,
@@ -23,29 +23,29 @@ export function lighter(scenario: ScenarioDoc, times: number): ScenarioDoc {
   return { ...scenario, workload };
 }
 
-/** With a load that ends at `endAtUs`. Tests only. */
+/** Returns the scenario with a load that ends at `endAtUs`. Tests only. */
 export function loadedUntil(scenario: ScenarioDoc, endAtUs: number): ScenarioDoc {
   return { ...scenario, workload: scenario.workload.map((load) => ({ ...load, endAtUs })) };
 }
 
-/** An engine at the beginning of a run; throws what is wrong with the document. Tests only. */
+/** Creates an engine at the beginning of a run; throws if the document is invalid. Tests only. */
 export function engineOf(scenario: ScenarioDoc, history = true): Engine {
   const built = createEngine(scenario, { history });
   if (!built.ok) throw new Error(built.error);
   return built.value;
 }
 
-/** One with history, played on to `until`, µs. Tests only. */
+/** Creates an engine with history, and advances it to `until` µs. Tests only. */
 export function engineAt(scenario: ScenarioDoc, until: number): Engine {
   const engine = engineOf(scenario);
   engine.advance(until);
   return engine;
 }
 
-/** A whole cluster to which nothing is done. Tests only. */
+/** A scenario with a whole cluster and no commands. Tests only. */
 export const FIRST_LIGHT = storyOf('first-light', { commands: [] });
 
-/** The same cluster with a script that fits into three seconds. Tests only. */
+/** The cluster of `FIRST_LIGHT` with a script that fits into three seconds. Tests only. */
 export const SHORT = storyOf('first-light', {
   commands: [
     { at: 1_500 * MS, do: 'transferLeader', region: 2, store: 3 },
@@ -68,12 +68,12 @@ export const SHORT = storyOf('first-light', {
   ],
 });
 
-/** Why something is impossible, in English; '' when it is possible. */
+/** Formats a refusal in English; '' if `reason` is null. */
 export function told(reason: RefusalStatement | null): string {
   return reason === null ? '' : put(reason, english);
 }
 
-/** A story with another script, played for so many seconds. Lines are as for `--do`, without `at=`. Tests only. */
+/** Plays a story with another script for `seconds`. Lines are written as for `--do`, without `at=`. Tests only. */
 export function scripted(id: string, seconds: number, script: readonly string[]): Engine {
   const commands = script.map((line) => {
     const parsed = parseTimed(`at=${line}`);

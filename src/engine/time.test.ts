@@ -15,7 +15,7 @@ function engineWith(
 const kill = (at: number, process = 'store-1'): ScenarioCommand => ({ at, do: 'kill', process });
 const split = (at: number): ScenarioCommand => ({ at, do: 'splitRegion', region: 2, key: 'g' });
 
-/** What a run of these commands is, played straight through. */
+/** Returns the fingerprint of a run with these commands, played straight through to `at`. */
 function straight(commands: readonly ScenarioCommand[], at: number): string {
   const engine = engineWith(commands);
   engine.advance(at);

@@ -4,7 +4,7 @@ import { DEFAULT_SINK, writesToTikv } from '../../model/sink-uri.ts';
 import type { RefusalStatement } from '../../model/words/refusals.ts';
 import type { Situation } from './handler.ts';
 
-/** The two changefeeds of BDR mode stay as the document has them. A third writer would not mark its writes. */
+/** Refuses actions that would alter the two changefeeds of BDR mode, or add a third writer, which would not mark its writes. */
 export function whyNotInBdrMode(action: Action, { scenario }: Situation): RefusalStatement | null {
   const pair = changefeedIds(scenario.cluster.changefeeds.filter(({ bdrMode }) => bdrMode === true));
   return pair.size > 0 && disturbs(action, pair) ? ['no.in-bdr-mode'] : null;

@@ -19,9 +19,9 @@ import { ORDER_BYTES } from './orders.ts';
 import type { Plan, Status } from './plan.ts';
 import { whyDown, whyNoCapture, whyNoOwner } from './refusals.ts';
 
-/** What `cdc cli` asks of the capture cluster, and how the operator sees that it has happened. */
+/** The plans for requests that `cdc cli` sends to the capture cluster: how each is sent, and how its effect is detected. */
 export const CAPTURE_PLANS = {
-  /** `jobs`: how many schema changes had been submitted by then. */
+  /** `jobs` is the number of schema changes that had been submitted when the order was given. */
   create: (spec: ChangefeedSpec, jobs: number) =>
     withTarget(
       creation(spec),
@@ -39,7 +39,10 @@ export const CAPTURE_PLANS = {
   ...{ begin, pause, resume, remove, move, drain },
 };
 
-/** A changefeed of the document. Orders that came before its time wait for it, so it must not wait for them. */
+/**
+ * Creates a changefeed that the document declares. Orders given before its start time wait for the creation, so the creation must not wait
+ * for them.
+ */
 function begin(spec: ChangefeedSpec): Plan {
   const plan = creation(spec);
   return {
@@ -48,7 +51,7 @@ function begin(spec: ChangefeedSpec): Plan {
   };
 }
 
-/** Any capture writes a new changefeed to etcd. */
+/** Creates a changefeed. Any live capture can take the request and write the changefeed to etcd. */
 function creation(spec: ChangefeedSpec): Plan {
   const message: CreateChangefeed = { kind: 'ticdc.create-changefeed', bytes: ORDER_BYTES, spec };
   const { id } = spec;
@@ -56,7 +59,7 @@ function creation(spec: ChangefeedSpec): Plan {
     ...{ subject: subjectOf(id), repeats: true },
     send({ world, progress }) {
       progress.expectChangefeed(id);
-      // A second capture that tried it could bring the changefeed back after its removal.
+      // Only one capture gets the request: a second attempt could bring the changefeed back after its removal.
       const isInHand = captures(world).some(
         (each) => each.health !== 'down' && captureActor(each).creates(id),
       );
@@ -75,7 +78,7 @@ function pause(changefeed: ChangefeedId): Plan {
   );
 }
 
-/** A changefeed may fail again at once, so its state alone cannot tell that it was resumed. */
+/** A resumed changefeed may fail again at once, so its state alone does not show that the resume took effect. */
 function resume(changefeed: ChangefeedId, checkpoint: SetChangefeed['checkpoint']): Plan {
   const message = { ...setting(changefeed, 'normal'), ...(checkpoint === undefined ? {} : { checkpoint }) };
   const runs = (world: World) => !['', 'stopped', 'failed'].includes(stateOfChangefeed(changefeed, world));
@@ -101,7 +104,10 @@ function update(changefeed: ChangefeedId, change: UpdateChangefeed['change']): P
   });
 }
 
-/** It ends only when no running capture knows the name any more, so that a successor cannot be taken for it. */
+/**
+ * A removal is done only when no running capture knows the changefeed's name, so that a new changefeed of that name cannot be mistaken for
+ * the old.
+ */
 function remove(changefeed: ChangefeedId): Plan {
   const message = setting(changefeed, 'removed');
   return {
@@ -118,7 +124,7 @@ function remove(changefeed: ChangefeedId): Plan {
       return waits === null ? 'done' : { waits };
     },
     onDone({ world, progress }) {
-      // No owner has reported the removal if the changefeed never existed, or if its owner died just then.
+      // Trace the removal here if no owner has: the changefeed never existed, or its owner died just then.
       const reason = ['feed.set-by-operator', 'removed'] as const;
       if (progress.expectsRemoval(changefeed))
         world.trace('', { kind: 'changefeed.state-changed', changefeed, state: 'removed', reason });
@@ -126,7 +132,7 @@ function remove(changefeed: ChangefeedId): Plan {
   };
 }
 
-/** The span is looked up each time: a schema change or an update may replace it. */
+/** Moves the span that contains `key`. The span is looked up on every attempt, because a schema change or an update may replace it. */
 function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Plan {
   return {
     ...{ subject: `span/${changefeed}/${key}`, replaces: true, repeats: true },
@@ -149,7 +155,10 @@ function move(changefeed: ChangefeedId, key: string, toProcess: ProcessId): Plan
   };
 }
 
-/** `isOwner`: a document may drain the owner, which TiCDC refuses. It then stays the owner, and gives its spans away. */
+/**
+ * Drains a capture. `isOwner` is true if a document drains the owner, which TiCDC refuses: the capture then stays the owner, and gives its
+ * spans away.
+ */
 function drain(process: ProcessId, isOwner: boolean): Plan {
   const message: DrainCapture = { kind: 'ticdc.drain-capture', bytes: ORDER_BYTES, process };
   return {
@@ -167,7 +176,10 @@ function drain(process: ProcessId, isOwner: boolean): Plan {
   };
 }
 
-/** A changefeed as it will be once the orders so far are carried out. `state` is '' before its first one. */
+/**
+ * Returns a changefeed's info and state as they will be once all open orders are carried out. `state` is '' until the changefeed has a
+ * state.
+ */
 export function expected(
   changefeed: ChangefeedId,
   { world, standing }: Situation,
@@ -187,7 +199,7 @@ export function hasChangefeedOrders({ standing }: Situation): boolean {
   return standing.orders.open.some(({ subject }) => subject?.startsWith(subjectOf('')) === true);
 }
 
-/** An owner that has not listed the spans yet is no reason: it will. */
+/** Why the changefeed has no span at `key`; null if it has one, or if the owner has not listed the spans yet. */
 export function whyNoSpan(changefeed: ChangefeedId, key: string, at: Situation): RefusalStatement | null {
   const { state } = expected(changefeed, at);
   if (['stopped', 'failed', 'finished'].includes(state)) return ['no.spans-in-state', changefeed, state];
@@ -240,9 +252,9 @@ function tellOwner(message: ConsoleMessage, world: World): void {
   if (owner !== undefined) world.inject(owner, message);
 }
 
-/** As the owner has it. */
+/** Returns the span that contains `key`, according to the owner. */
 function spanAt(changefeed: ChangefeedId, key: string, world: World) {
-  // In the order of the store, where t3_r10 comes after t3_r9.
+  // Compare encoded keys, as the store does: t3_r10 comes after t3_r9.
   const at = encodeRawKey(key);
   return ownerRow(changefeed, world)?.spans.find(
     ({ startWords, endWords }) =>

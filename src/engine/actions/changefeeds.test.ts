@@ -39,7 +39,7 @@ test('a stopped changefeed gets another sink and goes on there from its checkpoi
   expect(engine.violations).toEqual([]);
   expect(engine.drained).toBe(true);
   const [queue, database] = ['queue.appended', 'sql.committed'].map((kind) => must(arrived.get(kind), kind));
-  // Together they have everything; what the queue had behind the checkpoint came again.
+  // The queue and the database together have every change; what the queue had beyond the checkpoint was sent again.
   expect(Math.min(...(database ?? []))).toBeLessThanOrEqual(Math.max(...(queue ?? [])));
   expect(engine.frame().changefeeds[0]?.state).toBe('normal');
 });

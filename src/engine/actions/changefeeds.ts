@@ -31,7 +31,7 @@ import { dumpTs } from './new-target.ts';
 import type { Target } from './new-target.ts';
 import { whyDown, whyNoCapture, whyNoZone } from './refusals.ts';
 
-/** What an operator says to the capture cluster. An order is judged by what the earlier ones will have done. */
+/** Handlers of the actions on changefeeds and captures. An action is validated against the state that earlier open orders will produce. */
 export const CHANGEFEED_HANDLERS = {
   createChangefeed: {
     whyNot: (
@@ -99,11 +99,11 @@ export const CHANGEFEED_HANDLERS = {
     whyNot: ({ changefeed, sink, targetTs, filter }, at) => {
       const missing = whyNoChangefeed(changefeed, at) ?? whyNoFilter(changefeed, filter, at);
       if (missing !== null) return missing;
-      // As there: ErrChangefeedUpdateRefused.
+      // TiCDC updates only a stopped or failed changefeed too: ErrChangefeedUpdateRefused.
       if (!hasStopped(changefeed, at)) return ['no.changefeed-stopped', changefeed];
       if ((sink ?? targetTs ?? filter) === undefined) return ['no.change'];
       if (sink === undefined) return null;
-      // Its log would go on, and the cluster that it is for would not.
+      // A redo log or syncpoints would continue, although the downstream cluster that they are for would get no more writes.
       if (
         !sameDownstream(sink, sinkOfChangefeed(changefeed, at.world)) &&
         hasPrecautions(infoOfChangefeed(changefeed, at.world) ?? {})
@@ -126,7 +126,7 @@ export const CHANGEFEED_HANDLERS = {
       if (missing !== null) return missing;
       const target = parseSinkUri(sinkOfChangefeed(changefeed, at.world));
       if (target.ok && sinkTraits(target.value).wholeTables) return ['no.whole-tables', changefeed];
-      // The second cluster gets each transaction whole: a table stays in one span.
+      // The downstream cluster gets each transaction whole, so a table must stay in one span.
       if (key !== undefined && target.ok && target.value.kind === 'tikv' && isRecordKey(key))
         return ['no.whole-tables', changefeed];
       if (key !== undefined) return by === undefined ? null : ['no.change'];
@@ -150,7 +150,7 @@ export const CHANGEFEED_HANDLERS = {
   drainCapture: {
     whyNot: ({ process }, { world }) =>
       whyNoTarget(process, world) ?? (captures(world).length < 2 ? ['no.other-capture'] : null),
-    // As there (tiflow: cdc/api/v1/api.go).
+    // TiCDC also refuses to drain the owner (tiflow: cdc/api/v1/api.go).
     whyNotAnew: ({ process }, { world }) =>
       cdcOwner(world) === process ? ['no.drain-owner', process] : whyTakesNone(process, world),
     perform: ({ process }, { world, give }) => give(['drain', process, cdcOwner(world) === process]),
@@ -158,7 +158,7 @@ export const CHANGEFEED_HANDLERS = {
   addCapture: {
     whyNot: ({ az: zone }, { scenario, world, standing }) => {
       const { length } = captures(world);
-      // Without one from the start there is no etcd to join.
+      // A cluster that started without captures has no etcd for a new capture to join.
       if (length === 0) return ['no.captures'];
       if (standing.lost) return ['no.upstream', nextCapture(world)];
       return (
@@ -182,7 +182,7 @@ function startOf(
   return startTs === 'backup' ? must(standing.failover?.backupTs, 'backup ts') : tsOf(startTs);
 }
 
-/** A moment of PD's clock in µs, or a TSO. */
+/** Converts a time on PD's clock in µs, or a TSO, to a timestamp. */
 function tsOf(moment: number | WireTs): Ts {
   return typeof moment === 'number' ? tsOfTarget(moment) : must(tsOfWire(moment), 'TSO of this run');
 }
@@ -210,7 +210,7 @@ function whyNoChangefeed(changefeed: ChangefeedId, { world, standing }: Situatio
   );
 }
 
-/** `process` is the capture that an order names. */
+/** Why `process` cannot be the capture that an action names; null if it can. */
 function whyNoTarget(process: ProcessId, world: World, changefeed?: ChangefeedId): RefusalStatement | null {
   const missing = whyNoCapture(world, changefeed);
   if (missing !== null) return missing;
@@ -218,7 +218,7 @@ function whyNoTarget(process: ProcessId, world: World, changefeed?: ChangefeedId
   return all.includes(process) ? whyDown(process, world) : ['no.capture', process, all.join(', ')];
 }
 
-/** Why nothing could be written there. */
+/** Why a changefeed could not write to the sink URI `sink`; null if it could. */
 function whyNoSink(sink: string, { cluster }: ScenarioDoc, world: World): RefusalStatement | null {
   const target = parseSinkUri(sink);
   if (!target.ok) return ['no.sink', target.error];
@@ -236,7 +236,7 @@ function hasStopped(changefeed: ChangefeedId, at: Situation): boolean {
   return state === 'stopped' || state === 'failed';
 }
 
-/** Where the Regions that PD knows, and what was written to them, divide the changefeed. */
+/** Returns the keys at which to split a changefeed into spans, from the Regions that PD knows or the keys written to them. */
 function boundsFor(
   changefeed: ChangefeedId,
   by: 'regions' | 'written-keys' | undefined,

@@ -11,7 +11,7 @@ const PAUSED = (sink: string): readonly string[] => [
   'at=2s pauseChangefeed changefeed=cf-1',
 ];
 
-/** The moments, ms, of the changes that reached the target after `fromS`. */
+/** The physical commit times, in ms, of the changes that reached the target after `fromS`. */
 function arrivals(run: Played, fromS: number): readonly number[] {
   const rows = [
     ...run.all('sink.wrote').map(({ at, ts }) => ({ at, tss: [ts] })),
@@ -90,6 +90,6 @@ test('with captureRemoveTtlUs the spans of a dead capture wait so much longer, a
       ).at - gone
     );
   });
-  // The owner looks every 200 ms.
+  // The owner checks every 200 ms.
   expect([atOnce, later]).toEqual([0, 1.6 * S]);
 });

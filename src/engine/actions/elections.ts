@@ -6,7 +6,7 @@ import type { Handlers } from './handler.ts';
 import { ORDER_BYTES, tell } from './orders.ts';
 import { whyNoCapture, whyNoOwner, whyNoPd } from './refusals.ts';
 
-/** Leaders that give up what etcd elected them to. */
+/** Handlers of the actions that make an elected leader resign: the TiCDC owner or the PD leader. */
 export const ELECTION_HANDLERS = {
   resignOwner: {
     whyNot: (_, { world }) => whyNoCapture(world),

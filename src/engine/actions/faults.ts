@@ -14,7 +14,7 @@ import { whyNoProcess, whyNoZone } from './refusals.ts';
 import { rollBackOpen } from './txn.ts';
 import { isEndless } from '../../scenario/workloads/traits.ts';
 
-/** Faults of the catalogue: the kernel folds the effects of those that are active. */
+/** Handlers that begin and heal the faults of the catalogue. The kernel combines the effects of the active faults. */
 export const FAULT_HANDLERS = {
   fault: {
     whyNot: (action, { scenario, world, standing }) => {
@@ -67,7 +67,7 @@ export const FAULT_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
-/** The zone or process that a parameter names must exist. An endpoint is either. */
+/** Refuses a fault parameter that names a zone or process that does not exist. An endpoint can be either. */
 function whyNoSubject(
   type: FaultKind['params'][number]['type'],
   value: string,
@@ -81,7 +81,7 @@ function whyNoSubject(
   return zone === null ? whyNoProcess(value, world) : whyNoZone(zone, zones);
 }
 
-/** The process must be a target that has such an error and takes such writes. */
+/** Refuses a write-refusal fault unless its process is a target that can return this error for this kind of write. */
 function whyNoError(
   { process, error, on }: WriteRefusal & { readonly process: ProcessId },
   world: World,
@@ -96,7 +96,7 @@ function whyNoError(
   return on === 'metadata' && target.kind === 'sql-server' ? ['no.target-metadata', process] : null;
 }
 
-/** The action must have been validated. */
+/** Returns the kind and the parsed parameters of a fault action, which must have been validated. */
 function checked(action: ActionOf['fault']): { readonly kind: FaultKind; readonly params: FaultParams } {
   const kind = findFault(action.fault);
   if (!kind.ok) throw new AssertionError(kind.error.join(' '));

@@ -5,7 +5,7 @@ import type { RefusalStatement } from '../../model/words/refusals.ts';
 import { infoOfChangefeed } from '../servers/changefeeds.ts';
 import type { Situation } from './handler.ts';
 
-/** The parameter `filter` of an action, as a field of a changefeed. */
+/** Converts the `filter` parameter of an action to the `filter` field of a changefeed. */
 export function filterField(text: string | undefined): { readonly filter?: readonly string[] } {
   return text === undefined ? {} : { filter: splitRules(text) };
 }

@@ -7,22 +7,22 @@ import type { EventOf, TraceKind } from '../../model/trace.ts';
 import type { Engine } from '../api.ts';
 import { Played, S, variantOf } from '../recovery/testing.ts';
 
-/** Every kind of command is given while owners, PD and etcd die. Whether it happened is read from the trace, or asked of PD. */
+/** Every kind of command is given while owners, PD and etcd die. The trace or PD shows whether the command took effect. */
 
 const GIVEN_US = 3_500_000;
 const UNTIL_S = 14;
 
 interface Seen {
   readonly engine: Engine;
-  /** Whether there is such a record from the command on. */
+  /** True if a matching record was traced at or after the command. */
   readonly has: <K extends TraceKind>(kind: K, fits?: (event: EventOf<K>) => boolean) => boolean;
 }
 
 interface Case {
   readonly line: string;
-  /** Null: nobody can tell, because PD is gone. */
+  /** Whether the command took effect; null if that cannot be determined because PD is gone. */
   readonly happened: (seen: Seen) => boolean | null;
-  /** At 2.5 s, while all is well. */
+  /** A preparatory command, given at 2.5 s while the cluster is healthy. */
   readonly before?: string;
   readonly story?: string;
 }
@@ -40,7 +40,7 @@ const leavesStore3 = (line: string): Case => ({
   line,
   happened: ({ has }) => has('region.updated', ({ region, stores }) => region === 1 && !stores.includes(3)),
 });
-/** PD shows a setting by refusing `probe` for this reason. */
+/** A case whose effect is a PD setting, detected by PD refusing `probe` with `reason`. */
 const known = (line: string, probe: Action, reason: string, before?: string): Case => ({
   ...{ line, ...(before === undefined ? {} : { before }) },
   happened({ engine }) {
@@ -61,7 +61,7 @@ const toProcess = (
 const PAUSE = 'pauseChangefeed changefeed=cf-1';
 const FAULT = 'fault id=f fault=slow-disk process=store-3 addUs=1ms';
 
-/** Null: it has its whole effect as it is given, or needs a cluster that is dead already. */
+/** The test case of each action; null if the action takes full effect at once, or needs a cluster that is already dead. */
 const CASES: Readonly<Record<ActionKind, Case | null>> = {
   splitRegion: traced('splitRegion region=1 key=g', 'region.updated'),
   mergeRegion: traced('mergeRegion region=1', 'region.merge-committed'),
@@ -199,13 +199,13 @@ const LAYOUTS = {
   'three PDs': [`cluster.pd=${JSON.stringify(THREE)}`, 'cluster.etcd=null'],
 };
 
-/** Who has each role at first. */
+/** The process that has each role at the start. */
 const FIRST = { 'cdc-owner': 'capture-a', 'pd-leader': 'pd-1', 'etcd-1': 'etcd-1' };
 
 const deaths = fc.array(
   fc.record({
     who: fc.constantFrom('cdc-owner', 'pd-leader', 'etcd-1'),
-    // Most of the harm is done within a message or a tick of the command.
+    // A crash matters most within one message or tick of the command.
     afterUs: fc.oneof(fc.integer({ min: -1_000, max: 3_000 }), fc.integer({ min: -500_000, max: 200_000 })),
     downMs: fc.constantFrom(20, 700, 4_000, Infinity),
   }),

@@ -8,7 +8,7 @@ import type { Status } from './plan.ts';
 import { planOf } from './plans.ts';
 import type { Order } from './plans.ts';
 
-/** Who wanted an order. `command` is its place among the document's commands; null for one that the run gave by itself. */
+/** The origin of an order. `command` is an index into the document's commands, or null if the run gave the order by itself. */
 export interface Giver {
   readonly command: number | null;
   readonly at: SimTime;
@@ -19,7 +19,7 @@ export interface OpenOrder {
   readonly order: Order;
   readonly subject: string | null;
   readonly giver: Giver;
-  /** Null while an earlier order on its subject is open. */
+  /** When the order was first sent; null while it waits for an earlier order on the same subject. */
   readonly sentAt: SimTime | null;
   readonly nextAt: SimTime;
   readonly heard: Status | null;
@@ -34,13 +34,14 @@ export interface Unfinished extends Giver {
 const LOOK_EVERY_US = 100 * US_PER_MS;
 
 /**
- * A server can lose an order at any step: it has no owner or leader, dies, or cannot save. So the operator does what a careful one would:
+ * Tracks each order until it takes effect. A server can lose an order at any step: it has no owner or leader, dies, or cannot save. So this
+ * class does what a careful operator would:
  *
  *     wait for earlier orders on the subject ──▶ send ──▶ look ──done──▶ forget it
  *                                                 ▲        ├──fails──▶ the outcome names it
  *                                                 └─waits──┘           (also one that still waits)
  *
- * Its lists are replaced, never changed, so that copies share them.
+ * The lists are replaced, never mutated, so that clones can share them.
  */
 export class FollowUp {
   constructor(
@@ -48,7 +49,7 @@ export class FollowUp {
     private failed: readonly Unfinished[] = [],
   ) {}
 
-  /** In the order in which they were given. */
+  /** The orders that have neither finished nor failed, oldest first. */
   get open(): readonly OpenOrder[] {
     return this.openNow;
   }
@@ -61,7 +62,7 @@ export class FollowUp {
     return this.openNow.reduce((next, { nextAt }) => Math.min(next, nextAt), Infinity);
   }
 
-  /** Call inside `world.external`. */
+  /** Adds an order, and sends it unless an earlier order on its subject is open. Call inside `world.external`. */
   give(order: Order, giver: Giver, on: Stage): void {
     const { subject = null, replaces = false } = planOf(order);
     const isRival = (each: OpenOrder) => subject !== null && each.subject === subject;
@@ -70,11 +71,11 @@ export class FollowUp {
     const added: OpenOrder = { order, subject, giver, sentAt: null, nextAt: Infinity, heard: null };
     this.openNow = [...this.openNow, added];
     if (earlier === undefined) this.send(added, on);
-    // It may have ended since the last look.
+    // The earlier order may have ended since it was last checked, so check it now.
     else this.update(earlier, { nextAt: on.world.now });
   }
 
-  /** True when the record has ended an order. An answer ends only the oldest order that it fits. */
+  /** Offers a trace event to the open orders, and returns true if it ended one. An answer ends only the oldest order that it matches. */
   hear(event: TraceEvent, now: SimTime): boolean {
     for (const open of this.openNow) {
       const heard =
@@ -86,7 +87,7 @@ export class FollowUp {
     return false;
   }
 
-  /** Looks after one order that is due. False when none is. */
+  /** Checks one order that is due, and repeats, completes or fails it. Returns false if no order is due. */
   lookAfterNext(on: Stage): boolean {
     const { world } = on;
     const due = this.openNow.find(({ nextAt }) => nextAt <= world.now);
@@ -108,7 +109,7 @@ export class FollowUp {
     return true;
   }
 
-  /** An order that waits for its turn has the reason of the one before it. */
+  /** Returns the orders that failed or still wait. An order queued behind another on its subject reports that order's reason. */
   unfinished(at: Situation): Unfinished[] {
     const waiting = this.openNow.flatMap((open): Unfinished[] => {
       const first = this.openNow.find(({ subject }) => subject === open.subject);
@@ -133,7 +134,7 @@ export class FollowUp {
     return new FollowUp(this.openNow, this.failed);
   }
 
-  /** A server may answer while it is being told, so the order must be listening by then. */
+  /** Marks the order as sent before sending it, because a server may answer during the call. */
   private send(open: OpenOrder, on: Stage): void {
     const { now } = on.world;
     this.update(open, { sentAt: open.sentAt ?? now, nextAt: now + LOOK_EVERY_US });
@@ -145,7 +146,10 @@ export class FollowUp {
   }
 }
 
-/** What the world shows counts before a failure that was heard: PD may cancel an operator whose last step then succeeds. */
+/**
+ * Returns an order's status. Success seen in the cluster's state overrides a traced failure: PD may cancel an operator whose last step then
+ * succeeds.
+ */
 function statusOf({ order, sentAt, heard }: OpenOrder, at: Situation): Status {
   if (heard === 'done') return heard;
   const seen = planOf(order).look(at, at.world.now - (sentAt ?? at.world.now));

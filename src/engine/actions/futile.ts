@@ -9,8 +9,8 @@ import { ETCD } from '../servers/members.ts';
 import { etcdInside, pdMembers } from '../servers/pd.ts';
 
 /**
- * Why a fault would change nothing, and what would; null for any other action. A person's action is refused for it. A document's is
- * carried out and mentioned in the report, because saved links have such faults and must replay.
+ * Explains why a fault would have no effect, and on which processes it would have one; null for any other action. Such a fault is refused
+ * when a user gives it. In a document it is carried out and mentioned in the report, because saved links have such faults and must replay.
  */
 export function futile(action: Action, world: World): RefusalStatement | null {
   if (action.do !== 'fault') return null;
@@ -42,7 +42,7 @@ function whyIdle(effect: Effect, world: World): RefusalStatement | null {
     : null;
 }
 
-/** One of several members of a PD whose etcd is a process of its own. */
+/** True if `process` is one of several PD members, and their etcd is a separate process. */
 function savesInEtcd(process: ProcessId, world: World): boolean {
   const members = pdMembers(world);
   return members.length > 1 && members.includes(process) && etcdInside(world, process) === null;

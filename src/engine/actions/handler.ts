@@ -14,7 +14,7 @@ import type { RollingRestart } from './rolling-restart.ts';
 import type { DdlJob, DoneJob } from '../../model/catalogue.ts';
 import type { Demand } from '../liveness/index.ts';
 
-/** A fault that holds until it is healed. */
+/** A fault that has begun and is not yet healed. */
 export interface ActiveFault {
   readonly id: string;
   readonly fault: string;
@@ -22,43 +22,43 @@ export interface ActiveFault {
   readonly since: SimTime;
 }
 
-/** The faults that hold and the changefeeds that exist, as the commands so far have left them. */
+/** The state that the commands so far have produced: active faults, existing changefeeds, open orders and so on. */
 export interface Standing {
   faults: readonly ActiveFault[];
   changefeeds: ReadonlySet<ChangefeedId>;
   /** How often a changefeed of each name was removed. */
   generations: ReadonlyMap<ChangefeedId, number>;
-  /** The tables once every schema change so far is done. */
+  /** The tables as they will be once every submitted schema change is done. */
   schema: Schema;
   /** The schema changes so far, each with its commit ts once it is done. */
   jobs: readonly (DdlJob | DoneJob)[];
-  /** The named transactions so far. `isEnded`: it has been told to commit or roll back. */
+  /** The named transactions begun so far. `isEnded` is true once a commit or rollback was sent. */
   txns: ReadonlyMap<string, { readonly process: ProcessId; readonly isEnded: boolean }>;
   /** The orders that have not taken effect. */
   readonly orders: FollowUp;
-  /** Null: none is under way. */
+  /** The rolling restart in progress; null if there is none. */
   rolling: RollingRestart | null;
-  /** The upstream cluster is gone for good. */
+  /** True once the upstream cluster is permanently lost. */
   lost: boolean;
-  /** Null until somebody backs up, recovers or switches over. */
+  /** The state of disaster recovery; null until the first backup, recovery or switchover. */
   failover: Failover | null;
-  /** Null unless `expectRecovery` waits for its verdict. */
+  /** The pending `expectRecovery` check; null unless one awaits its verdict. */
   demand: Demand | null;
-  /** `continueRun` has been carried out. */
+  /** True once `continueRun` has been carried out. */
   isContinued: boolean;
 }
 
-/** What decides whether an action is possible. */
+/** The read-only state that decides whether an action is possible. */
 export interface Situation {
   readonly scenario: ScenarioDoc;
   readonly world: World;
   readonly standing: Readonly<Standing>;
 }
 
-/** What an action may change. */
+/** The state that an action may change, and the means to give orders to servers. */
 export interface Stage extends Situation {
   readonly standing: Standing;
-  /** The run is drained only when every changefeed that it expects has caught up. */
+  /** Tracks what the run still expects. The run is drained only when every expected changefeed has caught up. */
   readonly progress: {
     expectChangefeed(id: ChangefeedId): void;
     forgetChangefeed(id: ChangefeedId): void;
@@ -68,21 +68,22 @@ export interface Stage extends Situation {
     expectBurst(): void;
     readonly keysWritten: ReadonlySet<string>;
   };
-  /** Gives an order to a server, and follows it up in the name of whoever is acting. */
+  /** Sends an order to a server, and tracks it on behalf of the current command. */
   readonly give: (order: Order) => void;
 }
 
-/** What the engine knows of one kind of action. How it is written and told is declared in `src/model/actions/`. */
+/** Validates and performs one kind of action. The action's syntax and description are declared in `src/model/actions/`. */
 export interface Handler<K extends ActionKind> {
-  /** Why it cannot be carried out now; null when it can. */
+  /** Why the action cannot be carried out now; null if it can. */
   readonly whyNot: (action: ActionOf[K], at: Situation) => RefusalStatement | null;
   /**
-   * Why a person may not do it, although a document may: saved links have such actions, and must replay. The report mentions it.
+   * Why a user may not give this action now, although a document may contain it: saved links have such actions, and must replay. The report
+   * mentions the reason.
    */
   readonly whyNotAnew?: (action: ActionOf[K], at: Situation) => RefusalStatement | null;
-  /** Does what an operator of the real system would do. Only what `whyNot` lets pass, inside `world.external`. */
+  /** Does what an operator of the real system would do. Call only if `whyNot` returned null, and inside `world.external`. */
   readonly perform: (action: ActionOf[K], on: Stage) => void;
-  /** What a possible action does, with the names of what it meets in `world`; left out where the action says it all. */
+  /** Describes a valid action, with names looked up in `world`. Omitted if the action's own fields are enough. */
   readonly says?: (action: ActionOf[K], world: World) => ActionStatement;
 }
 

@@ -21,7 +21,7 @@ import { SCHEMA_HANDLERS } from './schemas.ts';
 import { STORE_HANDLERS } from './stores.ts';
 import { TXN_HANDLERS } from './txn.ts';
 
-/** What the engine knows of every kind of action. */
+/** The handler of every kind of action. */
 const HANDLERS: Handlers = {
   ...REGION_HANDLERS,
   ...PD_HANDLERS,
@@ -50,17 +50,17 @@ export function impossible(action: Action, at: Situation): RefusalStatement | nu
   );
 }
 
-/** Why a person may not do what a document may; null when they may. */
+/** Why a user may not give `action` now, although a document may contain it; null if the user may. */
 export function discouraged(action: Action, at: Situation): RefusalStatement | null {
   return judgedAnew(action.do, action, at);
 }
 
-/** What a possible action does, with the names of what it meets in `world`. */
+/** Describes a valid action, with names looked up in `world`. */
 export function saidOf(action: Action, world: World): ActionStatement {
   return saidBy(action.do, action, world) ?? statementOf(action);
 }
 
-/** Does what an operator of the real system would do. Call only what `impossible` lets pass, inside `world.external`. */
+/** Does what an operator of the real system would do. Call only if `impossible` returned null, and inside `world.external`. */
 export function perform(action: Action, on: Stage): void {
   carryOut(action.do, action, on);
 }

@@ -15,11 +15,11 @@ function start(commands: readonly MessageAction[] = [], at = AT_US): Engine {
   return engineOf(storyOf('first-light', { commands: commands.map((action) => ({ at, ...action })) }));
 }
 
-/** The first moment after `AT_US` at which such a message is on its way. */
+/** Advances to the first moment after `AT_US` at which a wanted message is in flight, and returns that message. */
 function firstFlight(engine: Engine, wanted: (row: FlightRow) => boolean): FlightRow {
   engine.advance(AT_US);
   for (let i = 0; i < 50_000; i++) {
-    // A command comes after everything else of its moment: so does the choice of a message.
+    // A command runs after everything else at its time, so finish this moment before choosing a message.
     engine.advance(engine.at);
     const found = engine.frame().flights.find((row) => !row.doomed && row.dueAt > engine.at && wanted(row));
     if (found !== undefined) return found;

@@ -8,8 +8,8 @@ import { labelOf } from '../servers/flights.ts';
 import type { Handlers } from './handler.ts';
 
 /**
- * Dropping, delaying and repeating one message. A raft message can be missing alone, since raftstore itself discards what
- * finds a full queue, and raft bears it twice; any other message travels on a stream that delivers each once or breaks.
+ * Handlers that drop, delay or duplicate one message. A single Raft message can go missing, since raftstore discards messages when a queue
+ * is full, and Raft tolerates duplicates. Any other message travels on a stream that delivers each once or breaks.
  */
 export const MESSAGE_HANDLERS = {
   dropMessage: {
@@ -38,7 +38,7 @@ export const MESSAGE_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
-/** `judge` is asked about a message that will arrive. */
+/** Refuses a message that is not in flight or will be lost anyway. `judge` can refuse a message that will arrive. */
 function whyNoFlight(
   message: number,
   world: World,

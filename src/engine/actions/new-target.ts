@@ -16,7 +16,10 @@ import type { Situation } from './handler.ts';
 import type { Plan } from './plan.ts';
 import { whyNoPd } from './refusals.ts';
 
-/** Before a changefeed writes to a new database, or more tables to one, its operator copies the tables' definitions as of the timestamp that it starts from. */
+/**
+ * The timestamp that a changefeed starts from. Before it writes to a new database, or more tables to one, the operator copies the table
+ * definitions as of that timestamp.
+ */
 
 type Start = ChangefeedSpec['startTs'];
 
@@ -26,27 +29,36 @@ export interface Target {
   readonly filter?: TableFilter;
 }
 
-/** Empty where an update changes neither. */
+/** Returns the sink and filter of a changefeed after an update; empty if the update changes neither. */
 export function targetAfter(changefeed: ChangefeedId, change: Target, world: World): Target {
   return (change.sink ?? change.filter) === undefined
     ? {}
     : { ...infoOfChangefeed(changefeed, world), ...change };
 }
 
-/** The timestamp of a copy that is made now: a schema change between it and the owner's "now" would be lost. Null where none is made. */
+/**
+ * Returns the timestamp of a schema copy made now; null if none is made. The changefeed must start there, because a schema change between
+ * the copy and the owner's "now" would be lost.
+ */
 export function dumpTs(target: Target, at: Situation): Ts | null {
   const { tso } = pdOf(at.world).status();
   return needsCopy(target, at) && whyNoPd(at.world) === null && tso !== TS_ZERO ? tso : null;
 }
 
-/** A schema change at the checkpoint is executed again unless the barrier has passed it. */
+/**
+ * Returns the timestamp from which a stopped changefeed resumes. A schema change at the checkpoint is executed again unless the barrier has
+ * passed it.
+ */
 export function resumesAt(changefeed: ChangefeedId, world: World): Start {
   const status = statusOfChangefeed(changefeed, world);
   if (status === null) return 'now';
   return status.barrier === status.checkpoint ? ((status.checkpoint - 1) as Ts) : status.checkpoint;
 }
 
-/** Adds the sink's server first. The copy waits for the first `begun` schema changes, as a read would. */
+/**
+ * Wraps `plan` so that it first adds the sink's server and copies the table definitions. The copy waits for the first `begun` schema
+ * changes, as a read would.
+ */
 export function withTarget(
   plan: Plan,
   targetOf: (world: World) => Target,
@@ -76,7 +88,10 @@ function needsCopy({ sink, filter }: Target, { scenario, world }: Situation): bo
   );
 }
 
-/** Not a table that a changefeed carries there already: that may have a CREATE or a RENAME of it still to execute. */
+/**
+ * Adds the sink's server and copies the table definitions. Skips a table that another changefeed already replicates there, since that
+ * changefeed may still have to execute its CREATE or RENAME.
+ */
 function copy({ sink, filter }: Target, start: Start, at: Situation): void {
   if (sink === undefined) return;
   const { scenario, world, standing } = at;

@@ -6,17 +6,17 @@ import { pdLeader } from '../servers/pd.ts';
 
 export const ORDER_BYTES = 128;
 
-/** Only for a message that has its whole effect as it arrives. Any other needs a plan in `plans.ts`, and is followed up. */
+/** Sends a message without tracking it. Use only if the message takes full effect on arrival; any other needs a plan in `plans.ts`. */
 export function tell(process: ProcessId, message: Message, world: World): void {
   world.inject(process, message);
 }
 
-/** An order to PD, on the path that `pd-ctl` takes. */
+/** Builds a request to PD, as `pd-ctl` would send it. */
 export function adminRequest(region: RegionId, step: Step | Order): AdminRequest {
   return { kind: 'pd.admin', bytes: ORDER_BYTES, region, step };
 }
 
-/** For the run's own churn, which does not care what becomes of it. */
+/** Sends PD a request without tracking the result. Used by the run's own churn. */
 export function askPd(region: RegionId, step: Step | Order, world: World): void {
   tell(pdLeader(world), adminRequest(region, step), world);
 }

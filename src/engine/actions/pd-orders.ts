@@ -14,7 +14,7 @@ import { adminRequest, ORDER_BYTES as bytes } from './orders.ts';
 import type { Plan } from './plan.ts';
 import { whyNoPd } from './refusals.ts';
 
-/** What `pd-ctl` and `tiup` ask of PD, and how the operator sees that it has happened. */
+/** The plans for requests that `pd-ctl` and `tiup` send to PD: how each is sent, and how its effect is detected. */
 export const PD_PLANS = {
   operator,
   leave,
@@ -40,7 +40,7 @@ export const PD_PLANS = {
     setting(`config/${name}`, { kind: 'pd.set-config', bytes, settings }, ({ schedule }) =>
       alreadyHas(schedule?.settings ?? {}, settings),
     ),
-  /** Its steps are in `rolling-restart.ts`. */
+  /** Waits for a rolling restart to end. The restart's steps are in `rolling-restart.ts`. */
   rolling: (): Plan => ({
     send: () => {},
     look: ({ world, standing }) =>
@@ -48,7 +48,10 @@ export const PD_PLANS = {
   }),
 };
 
-/** A setting counts once PD has saved it: a leader that dies before takes it along, and the next one is told again. */
+/**
+ * A plan that changes a PD setting. It is done once PD has saved the setting; if the leader dies first, the request is sent to the next
+ * leader.
+ */
 function setting(
   subject: string,
   message: PdMessage,
@@ -82,7 +85,10 @@ function leave(store: StoreId, leaving: boolean): Plan {
   );
 }
 
-/** An operator lives in the memory of PD's leader. Like `pd-ctl`, we do not add it again when that is lost. */
+/**
+ * A plan that adds a PD operator. An operator exists only in the memory of PD's leader; like `pd-ctl`, the plan does not add it again if it
+ * is lost.
+ */
 function operator(before: Region, step: Step | Order): Plan {
   const { id } = before;
   const message = adminRequest(id, step);
@@ -106,7 +112,7 @@ function operator(before: Region, step: Step | Order): Plan {
   };
 }
 
-/** As any store has it, whatever PD has heard. */
+/** True if any store's replica shows the effect of `step`, whether or not PD has heard of it. */
 function hasHappened(before: Region, step: Step | Order, world: World): boolean {
   const watched: RegionId = step.type === 'merge' ? step.target.id : before.id;
   return upstreamStores(world).some(({ store }) => {

@@ -6,7 +6,7 @@ import type { Handlers } from './handler.ts';
 import { ORDER_BYTES, tell } from './orders.ts';
 import { whyNoPd } from './refusals.ts';
 
-/** What PD is told about its own work, as `pd-ctl` tells it. */
+/** Handlers of the `pd-ctl` actions that configure PD or remove an operator. */
 export const PD_HANDLERS = {
   removeOperator: {
     whyNot: ({ region }, { world }) =>

@@ -2,19 +2,19 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { CancelStatement } from '../../model/words/operators.ts';
 import type { Situation, Stage } from './handler.ts';
 
-/** How an order is sent, and how its effect is seen. */
+/** How an order is sent, and how its effect is detected. */
 export interface Plan {
-  /** Orders on one subject are given one after the other. The run is not at rest while one is open. */
+  /** Orders with the same subject are sent one after the other. The run is not idle while an order with a subject is open. */
   readonly subject?: string;
-  /** It does not wait for earlier orders on its subject, and replaces them. */
+  /** If set, the order replaces earlier open orders on its subject instead of waiting for them. */
   readonly replaces?: true;
-  /** It is sent again until it is done, so it must do no harm twice. */
+  /** If set, the order is sent again until it is done, so it must be idempotent. */
   readonly repeats?: true;
-  /** Does nothing while nobody can take it. */
+  /** Sends the order. Does nothing while no server can take it. */
   readonly send: (on: Stage, isFirst: boolean) => void;
-  /** Judges by the state of the world, and changes nothing. */
+  /** Returns the order's status, judged by the cluster's state. Has no side effects. */
   readonly look: (at: Situation, ageUs: number) => Status;
-  /** For an end that only a record tells. Null: this one says nothing about it. */
+  /** Detects an end that only a trace event reveals. Returns null if `event` says nothing about the order. */
   readonly hear?: (event: TraceEvent) => Status | null;
   readonly onDone?: (on: Stage) => void;
 }

@@ -5,12 +5,12 @@ import { REQUEST_PLANS } from './requests.ts';
 
 const PLANS = { ...CAPTURE_PLANS, ...PD_PLANS, ...REQUEST_PLANS };
 
-/** The name of a plan with its arguments. It is plain data, because keyframes hold the orders that are open. */
+/** An operator's request to a server, as the name of a plan and its arguments. It is plain data, because keyframes store the open orders. */
 export type Order = {
   [K in keyof typeof PLANS]: readonly [K, ...Parameters<(typeof PLANS)[K]>];
 }[keyof typeof PLANS];
 
-/** An open order hears every record, so its plan is made once. */
+/** Caches the plan of each order, because an open order is consulted for every trace record. */
 const made = new WeakMap<Order, Plan>();
 
 export function planOf(order: Order): Plan {

@@ -8,7 +8,7 @@ import { whyNotToolAgain } from '../recovery/index.ts';
 import type { Handlers, Situation } from './handler.ts';
 import { whyNoProcess, whyNoZone } from './refusals.ts';
 
-/** Signals to processes, and the power of a whole zone. */
+/** Handlers that kill, restart, pause and resume a process, or cut and restore the power of a zone. */
 export const PROCESS_HANDLERS = {
   kill: {
     whyNot: ({ process }, { world }) =>
@@ -61,9 +61,9 @@ export const PROCESS_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
-/** What a disaster took does not come back with the power. */
+/** Returns the processes that restart when a zone's power returns. Processes lost with the upstream cluster stay down. */
 function comingBack(zone: ZoneId, { scenario, world, standing }: Situation): readonly Process[] {
-  // Nor does a tool: somebody has to start it.
+  // A recovery tool does not restart with the power: an operator has to start it.
   const down = processesToRestart(zone, world).filter(({ kind }) => kind !== 'recovery-tool');
   return standing.lost ? down.filter((process) => !endsWithUpstream(process, scenario)) : down;
 }

@@ -4,7 +4,7 @@ import { parseTimed } from '../../scenario/actions/parse-action.ts';
 import { libraryDoc } from '../../scenario/library/index.ts';
 import { createEngine } from '../index.ts';
 
-/** What the console answers to commands typed one after the other on three stores. */
+/** Returns the console's answers to commands typed one after the other, on a cluster of three stores. */
 function answers(...typed: string[]): string[] {
   const scenario = libraryDoc('rawkv-case-3-3-transfer');
   if (scenario === null) throw new Error('no story');

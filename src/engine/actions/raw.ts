@@ -16,7 +16,7 @@ import type { Handler, Handlers } from './handler.ts';
 import { ORDER_BYTES } from './orders.ts';
 import { whyDown } from './refusals.ts';
 
-/** Operations typed by hand, as the client takes them. */
+/** Handlers of the RawKV operations that a user types in the console. Each is passed to the client. */
 export const RAW_HANDLERS = {
   put: sends<'put'>(({ key, value, bytes = 0, ttl, store }) => ({
     ...{ op: 'put', key, value: padded(value, bytes) },
@@ -41,7 +41,7 @@ export const RAW_HANDLERS = {
   })),
 } satisfies Partial<Handlers>;
 
-/** Hands the operation to the client, if that is up. */
+/** Returns a handler that passes an operation to the client, and refuses it unless the client is up. */
 function sends<K extends keyof typeof RAW_ACTIONS>(
   specOf: (action: ActionOf[K]) => SingleSpec | CasSpec | BatchSpec | ScanSpec,
 ): Handler<K> {

@@ -5,7 +5,7 @@ import { captures, cdcOwner, liveCapture } from '../servers/captures.ts';
 import { ETCD } from '../servers/members.ts';
 import { etcdInside, pdLeader, pdMembers, pdOf } from '../servers/pd.ts';
 
-/** Refusals that several kinds of action give. Each is null when there is nothing to refuse. */
+/** Why `process` cannot take a request; null if it is up. Like the other refusals in this file, it is shared by several kinds of action. */
 
 export function whyDown(process: ProcessId, world: World): RefusalStatement | null {
   const { health } = world.process(process);

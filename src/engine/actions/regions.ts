@@ -11,7 +11,7 @@ import { pdOf } from '../servers/pd.ts';
 import type { Handlers, Situation, Stage } from './handler.ts';
 import { whyDown, whyNoPd } from './refusals.ts';
 
-/** What PD is asked to do to a Region, as `pd-ctl operator add` asks it. */
+/** Handlers of the actions that ask PD to change a Region, as `pd-ctl operator add` does. */
 export const REGION_HANDLERS = {
   splitRegion: {
     whyNot: ({ region: id, key }, { world }) => {
@@ -75,7 +75,7 @@ function ask(id: RegionId, step: Step | Order, { world, give }: Stage): void {
   give(['operator', must(regionOf(id, world), 'a Region that PD knows'), step]);
 }
 
-/** Where a merge goes when nobody says: into the Region after it. */
+/** Returns the default target of a merge, which is the next Region in key order; null if there is none. */
 export function mergeTarget(id: RegionId, world: World): Region | null {
   const source = regionOf(id, world);
   if (source === null || source.endKey === '') return null;
@@ -89,7 +89,7 @@ function targetOf(id: RegionId, target: RegionId | undefined, world: World): Reg
   return target === undefined ? mergeTarget(id, world) : regionOf(target, world);
 }
 
-/** As PD knows it. */
+/** Returns a Region as PD knows it; null if PD does not. */
 export function regionOf(id: RegionId, world: World): Region | null {
   return pdOf(world).state.regionById(id)?.region ?? null;
 }
@@ -98,7 +98,7 @@ function splitAt(key: string | undefined): Step {
   return { type: 'split', splitKeys: key === undefined ? [] : [encodeRawKey(key)] };
 }
 
-/** `target` is the store that gets a replica, null for none. */
+/** Why a Region's peers cannot be changed now. `target` is the store that gets a replica, or null if none does. */
 function whyChangePeers(
   id: RegionId,
   order: Order,
@@ -118,7 +118,7 @@ function whyChangePeers(
   return whyPd(id, order, world);
 }
 
-/** What PD itself would say. */
+/** Why PD would refuse the step, or the Region has no running leader to carry it out; null otherwise. */
 function whyPd(id: RegionId, step: Step | Order, world: World): RefusalStatement | null {
   const pd = pdOf(world).state;
   const refusal = pd.refusal(id, step);

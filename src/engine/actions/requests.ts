@@ -7,7 +7,7 @@ import { CLIENT } from '../servers/clients.ts';
 import type { Plan } from './plan.ts';
 import { whyDown } from './refusals.ts';
 
-/** Requests that a process answers with a record. `incarnation` is that of the process when it is asked. */
+/** The plans for requests whose answer appears as a trace record. `incarnation` is the process's incarnation when the request is sent. */
 export const REQUEST_PLANS = {
   typed: (message: ClientDo | ClientStatement | ReadOnce, incarnation: number, client = CLIENT) =>
     request(
@@ -33,7 +33,7 @@ export const REQUEST_PLANS = {
     ),
 };
 
-/** It dies with that incarnation. With null it goes on after a restart. */
+/** A plan for one request, which fails when the process's `incarnation` ends. If `incarnation` is null, the request survives restarts. */
 function request(
   process: ProcessId,
   message: Message,

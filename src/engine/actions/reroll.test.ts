@@ -10,7 +10,7 @@ import { createCore } from '../core.ts';
 const S = US_PER_S;
 const STORY = must(libraryDoc('pd-failover-and-back'), 'the story');
 
-/** By its shape: the engine of the tests is bundled, with a class of its own. */
+/** Recognises an `Rng` by its shape, because the engine under test is bundled and has its own copy of the class. */
 function isStream(value: unknown): value is Rng {
   return typeof value === 'object' && value !== null && 'fork' in value && 'below' in value;
 }

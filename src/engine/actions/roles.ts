@@ -4,13 +4,13 @@ import type { World } from '../../sim/world.ts';
 import { cdcOwner } from '../servers/captures.ts';
 import { pdLeader } from '../servers/pd.ts';
 
-/** Names that stand for a process in an action: who has the role differs from seed to seed. */
+/** Role names that an action can use instead of a process id, since the process with a role differs from seed to seed. */
 const ROLES = new Map<unknown, (world: World) => ProcessId | undefined>([
   ['pd-leader', pdLeader],
   ['cdc-owner', cdcOwner],
 ]);
 
-/** The action with the process that has the role now. */
+/** Returns the action with each role name replaced by the process that has the role now. */
 export function withRolesFilled(action: Action, world: World): Action {
   const filled = <T>(value: T) => ROLES.get(value)?.(world) ?? value;
   if ('process' in action && ROLES.has(action.process)) return { ...action, process: filled(action.process) };

@@ -43,14 +43,14 @@ export const RUN_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
-/** A prefix of raw keys that all lie in the range. Changefeeds often begin at `a`, so the first Region prefers keys from there. */
+/** Returns a prefix whose raw keys all lie in the range. Changefeeds often begin at `a`, so a prefix that starts there is preferred. */
 function prefixIn(range: KeyRange): string | undefined {
   return ['a!hot', `${decodeRawKey(range.startKey)}!hot`].find((prefix) =>
     [prefix, `${prefix}~`].every((key) => rangeContains(range, encodeRawKey(key))),
   );
 }
 
-/** Tells every client that is up. One that was told before does nothing. */
+/** Tells every running client to continue its load without end. A client that was told before ignores the message. */
 export function continueLoads(scenario: ScenarioDoc, world: World): void {
   const workloads = steadyWorkloadsOf(scenario);
   for (const { id, health } of clientProcesses(world)) {

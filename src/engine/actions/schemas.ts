@@ -7,7 +7,7 @@ import type { Handlers } from './handler.ts';
 import { ORDER_BYTES } from './orders.ts';
 import { whyDown } from './refusals.ts';
 
-/** The first client stands for the TiDB server that runs schema changes. */
+/** The handler of `ddl`. The first client plays the TiDB server that runs schema changes. */
 export const SCHEMA_HANDLERS = {
   ddl: {
     whyNot: (action, { scenario, world, standing }) => {

@@ -61,7 +61,7 @@ describe('a store that leaves', () => {
     const replayed = engineOf(engine.doc, false);
     replayed.advance(8 * S);
     expect(replayed.fingerprint).toBe(engine.fingerprint);
-    // Back before the new store came, and forth.
+    // Seek to before the new store joined, and forward again.
     engine.seek(0.5 * S);
     expect(store(engine, 4)).toBeUndefined();
     engine.seek(8 * S);

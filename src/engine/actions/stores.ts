@@ -14,7 +14,7 @@ import { whyNoPd } from './refusals.ts';
 import { beginRolling } from './rolling-restart.ts';
 import { labelsIn } from '../../scenario/document/cities.ts';
 
-/** Stores that come and go, as `pd-ctl` and `tiup` have it. */
+/** Handlers of the actions that add, remove and restart stores, as `pd-ctl` and `tiup` do. */
 export const STORE_HANDLERS = {
   deleteStore: {
     whyNot: ({ store }, { world }) => whyNoPd(world) ?? pdOf(world).state.whyNotLeave(store),
@@ -36,7 +36,7 @@ export const STORE_HANDLERS = {
       );
     },
     perform: ({ az: zone, labels, capacityGib, addressOf }, { scenario, world }) => {
-      // Its data compresses as that of the first store with a disk does.
+      // The new store gets the compression ratio of the first store that declares a disk.
       const ratio = scenario.cluster.stores.find((each) => 'disk' in each)?.disk?.ratio ?? 1;
       const disk = capacityGib === undefined ? undefined : { capacityMib: capacityGib * 1_024, ratio };
       const place = {
@@ -48,7 +48,7 @@ export const STORE_HANDLERS = {
         joinStore(place, scenario, world);
         return;
       }
-      // As tiup cluster prune does.
+      // Wipe the old store's disk, as `tiup cluster prune` does.
       wipe(addressOf, world);
       const gone = storeProcess(addressOf);
       const first = [...world.allProcesses()].find(({ successor }) => successor === gone)?.id ?? gone;
@@ -80,7 +80,7 @@ export const STORE_HANDLERS = {
       const order: RemoveFailedStores = {
         ...{ kind: 'pd.remove-failed-stores', bytes: ORDER_BYTES, stores: idsOf(stores) },
       };
-      // The outcome says itself when an unsafe recovery has not finished.
+      // The request is not tracked: the outcome already reports an unsafe recovery that has not finished.
       tell(pdLeader(world), order, world);
     },
   },
@@ -113,7 +113,7 @@ function whyNoAddress(store: StoreId, zone: ZoneId, world: World): RefusalStatem
   return isFree ? null : ['no.free-address', successor ?? id];
 }
 
-/** `2,3`; what is no id is no store. */
+/** Parses a list of store ids such as `2,3`. A malformed id becomes 0, which matches no store. */
 function idsOf(stores: string): StoreId[] {
   return stores
     .split(',')

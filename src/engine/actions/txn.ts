@@ -12,7 +12,7 @@ import type { Handlers, Situation, Stage } from './handler.ts';
 import { ORDER_BYTES } from './orders.ts';
 import { whyDown } from './refusals.ts';
 
-/** Statements of named transactions, as their client takes them. */
+/** Handlers of the statements of named transactions. Each is passed to the transaction's client. */
 export const TXN_HANDLERS = {
   txnBegin: {
     whyNot: ({ txn, process = CLIENT }, at) =>
@@ -42,7 +42,10 @@ export const TXN_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
-/** An open transaction may rightly hold its rows for an hour, so nothing could be demanded of those who wait for them. */
+/**
+ * Rolls back every open named transaction. An open transaction may legitimately hold its locks for an hour, so progress could not be
+ * demanded of those that wait for them.
+ */
 export function rollBackOpen(on: Stage): void {
   for (const txn of on.standing.txns.keys())
     if (whyNotOpen(txn, on) === null) end({ do: 'txnRollback', txn }, 'rollback', on);
@@ -79,7 +82,7 @@ function accountsOf({ account, rows = 1, to }: ActionOf['txnUpdate']): number[] 
   return to === undefined ? Array.from({ length: rows }, (_, i) => account + i) : [account, to];
 }
 
-/** With two directions, each cluster writes only its own accounts. */
+/** Returns the bank workloads of the process's cluster. With replication in both directions, each cluster writes only its own accounts. */
 function banksOf(process: ProcessId, { scenario, world }: Situation): BankWorkload[] {
   return scenario.workload
     .filter((spec) => spec.kind === 'bank')

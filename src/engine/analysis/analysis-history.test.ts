@@ -12,7 +12,7 @@ describe('what is known of a run', () => {
   test('a report and a picture of the past are those of a run that never went further', () => {
     const engine = engineOf(FIRST_LIGHT);
     engine.advance(14 * S);
-    // More records than lie between two copies of the analysis, so that one of them is taken up.
+    // The trace is longer than the gap between two copies of the analysis, so a seek resumes from a copy.
     expect(engine.traceLength).toBeGreaterThan(8_000);
     for (const moment of [13_579 * MS, 2_345 * MS, 13_600 * MS]) {
       const straight = engineOf(FIRST_LIGHT);

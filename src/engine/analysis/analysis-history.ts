@@ -14,17 +14,26 @@ import type { Run, Witness } from '../run/run.ts';
 import { SAMPLE_US } from '../run/rates.ts';
 import { mostCrowded } from '../history/thinning.ts';
 
-/** Records between two copies of the analysis: judging so many again takes well below a second. */
+/** The number of records between two copies of the analysis. Checking this many again takes well under a second. */
 const RECORDS_BETWEEN = 8_000;
-/** What all copies may take, and what one takes that is far from its neighbours: measured on 9 stores with 400 peers, after one minute and ten. */
+/**
+ * The memory budget of all copies of the analysis. The sizes below estimate a copy that is far from its neighbours, measured on 9 stores
+ * with 400 peers after one minute and after ten.
+ */
 const COPIES_BYTES_MAX = 45_000_000;
 const BYTES_PER_PEER = 6_500;
-/** Keys that were written, and their versions. */
+/** The memory that a copy of the analysis needs per trace record, for written keys and their versions. */
 const BYTES_PER_RECORD = 1;
-/** The one that has read nothing, the two newest, and one on the way, which with fewer would never stay there. */
+/**
+ * The lowest limit on copies of the analysis: the empty first one, the two newest, and one in between, which a lower limit would always
+ * drop.
+ */
 const COPIES_MIN = 4;
 const COPIES_MAX = 400;
-/** These change the standing at once. The page shows them in slow motion, where the next sample is seconds away. */
+/**
+ * Events after which the check results are recorded at once. The page shows these events in slow motion, when the next sample is seconds
+ * away.
+ */
 const TURNING_POINTS: ReadonlySet<TraceEvent['kind']> = new Set([
   'run.drained',
   'recovery.ended',
@@ -32,19 +41,19 @@ const TURNING_POINTS: ReadonlySet<TraceEvent['kind']> = new Set([
 ]);
 
 /**
- * Judges and measures each record of a run once, however often the run goes back: the replay check proves that a replay is the
- * same, so what was found the first time is said again.
+ * Checks and measures each record of a run once, however often the run seeks back. A replay is verified to equal the first pass, so it
+ * reuses that pass's findings.
  *
- *     record n ── new? ──▶ analysis (checks, measurements) ──▶ findings ──▶ what is traced behind it
+ *     record n ── new? ──▶ analysis (checks, measurements) ──▶ findings ──▶ events traced after the record
  *                 │ replayed                                        ▲
  *                 └─────────────────────────────────────────────────┘
  *
- * Where the future is given up, the analysis is made again from a copy of it before that place.
+ * When the future is discarded, the analysis is recomputed from a copy made before that point.
  */
 export class AnalysisHistory implements Witness {
   private now: Analysis;
   private readonly findings = new Findings();
-  /** Oldest first; the first one has read nothing. Empty where nobody will go back. */
+  /** Copies of the analysis, oldest first; the first has read no record. Empty if the run keeps no history. */
   private readonly copies: Analysis[] = [];
   private readonly peers: number;
 
@@ -60,7 +69,7 @@ export class AnalysisHistory implements Witness {
     this.noteStanding(0);
   }
 
-  /** Up to the newest record, wherever the cursor is. */
+  /** The analysis up to the newest record, wherever the playhead is. */
   get analysis(): Analysis {
     return this.now;
   }
@@ -81,12 +90,12 @@ export class AnalysisHistory implements Witness {
     this.noteStanding(world.now);
   }
 
-  /** A run may end between two samples. */
+  /** Records the check results at the end of the run, which may fall between two samples. */
   end({ world }: Run): void {
     if (world.traceLength === this.now.length) this.noteStanding(world.now);
   }
 
-  /** How the checks stood at the run's place, as last sampled. */
+  /** Returns the check results at the run's current position, as last sampled. */
   standing({ world }: Run): Standing {
     return this.findings.standing(world.traceLength);
   }
@@ -100,7 +109,7 @@ export class AnalysisHistory implements Witness {
     return this.findings.violations(world.traceLength);
   }
 
-  /** Says what was found again, but judges nothing: for copies of a run that are given up. */
+  /** A witness that repeats earlier findings but runs no checks, for temporary copies of the run. */
   get memory(): Witness {
     const { findings } = this;
     return {
@@ -110,7 +119,7 @@ export class AnalysisHistory implements Witness {
     };
   }
 
-  /** Keeps a copy when the analysis has grown far enough since the newest one. */
+  /** Saves a copy of the analysis if it has read enough records since the newest copy. */
   maybeKeep(): void {
     const { copies, now } = this;
     const newest = copies[copies.length - 1];
@@ -126,7 +135,7 @@ export class AnalysisHistory implements Witness {
       );
   }
 
-  /** The analysis at the run's place. In the past it is made by a replay from the nearest copy. */
+  /** Returns the analysis at the run's current position. For a position in the past, it is recomputed by a replay from the nearest copy. */
   chronicleAt(run: Run, keyframes: Keyframes): Analysis {
     const length = run.world.traceLength;
     if (this.now.length === length && this.now.sampledAt === run.sampledAt) return this.now;
@@ -134,7 +143,7 @@ export class AnalysisHistory implements Witness {
     while (place > 0 && !isBefore(this.copies[place] as Analysis, run)) place--;
     const analysis = (this.copies[place] as Analysis).clone();
     const { findings } = this;
-    // Of two that stand at the same record, the one that has not been sampled either.
+    // Of two keyframes at the same record, start from the one that precedes the analysis's next sample.
     const samplesNextAt = analysis.sampledAt + SAMPLE_US;
     const replay = keyframes.before(
       analysis.length + 1,
@@ -156,7 +165,7 @@ export class AnalysisHistory implements Witness {
     return analysis;
   }
 
-  /** The run's place is the newest: what lies beyond it is forgotten. */
+  /** Discards all analysis beyond the run's current position, which becomes the newest. */
   cut(run: Run, keyframes: Keyframes): void {
     this.now = this.chronicleAt(run, keyframes);
     this.findings.truncate(run.world.traceLength);
@@ -170,7 +179,7 @@ export class AnalysisHistory implements Witness {
   }
 }
 
-/** Of a run with so many peers and records. */
+/** How many copies of the analysis fit the memory budget, for a run with this many peers and records. */
 export function copiesMax(peers: number, records: number): number {
   const oneBytes = peers * BYTES_PER_PEER + records * BYTES_PER_RECORD;
   return Math.min(COPIES_MAX, Math.max(COPIES_MIN, Math.floor(COPIES_BYTES_MAX / oneBytes)));

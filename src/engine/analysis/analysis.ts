@@ -50,34 +50,37 @@ import { Observations } from '../figures/observations.ts';
 import { changefeedLags } from '../outcome/delivery.ts';
 import type { Run } from '../run/run.ts';
 
-/** Marks and incidents kept: more do not fit on any timeline; what comes after is in the trace. Commands are always incidents. */
+/**
+ * The most timeline marks and incidents kept. More fit on no timeline, and later ones are still in the trace. Commands are always kept as
+ * incidents.
+ */
 const MARKS_MAX = 2_000;
 const INCIDENTS_MAX = 500;
 
 /**
- * What is known of a whole run, from its beginning to the newest record: checks, measurements, marks. It reads each record
- * once, in order, and each sample once; it changes nothing.
+ * The checks, measurements and timeline marks of a whole run, up to the newest record. Reads each record and each sample once, in order,
+ * and never changes the run.
  */
 export class Analysis {
   readonly judges: Judges;
   readonly series: Series;
   readonly heat: Heat;
   readonly totals: Totals;
-  /** Only for the page: answered operations, and the latencies of change capture and of replication. */
+  /** Answered operations, and the latencies of change capture and of replication. Collected only for the page. */
   readonly observations: Readonly<Record<'answers' | 'reads' | 'carried' | 'replicated', Observations>>;
   readonly collector: Collector;
   readonly alerts: Alerts;
   readonly streams: StreamStats | null;
   readonly transactions: TransactionMeter;
-  /** When each open transaction got its start ts, until it has read. */
+  /** When each open transaction got its start ts, by request id; removed at its first read. */
   private readonly reading: Map<number, SimTime>;
-  /** Only of an imported cluster, and only for the page. */
+  /** Counts the Regions and replicas of an imported cluster for the page; null in any other run. */
   readonly counter: ImportedCounter | null;
   marks: readonly MarkRow[] = [];
   incidents: readonly { readonly at: SimTime; readonly event: TraceEvent }[] = [];
-  /** Records read. */
+  /** The number of trace records read. */
   length = 0;
-  /** Moment of the newest sample. */
+  /** The time of the newest sample. */
   sampledAt: SimTime = 0;
   private readonly scenario: ScenarioDoc;
   private readonly forPage: boolean;
@@ -85,10 +88,13 @@ export class Analysis {
   private readonly freshness: Freshness;
   readonly losses: Losses;
   private readonly writes: WriteTracker;
-  /** When each upstream write took effect, by timestamp, in that order; until the second cluster has it. */
+  /**
+   * When each upstream write took effect, keyed by its timestamp, in order of effect. A write is removed once the downstream cluster has
+   * it.
+   */
   private readonly uncarried: Map<Ts, SimTime>;
   private readonly checkpoints: Map<ChangefeedId, Ts>;
-  /** The command being carried out, as its place in the document. */
+  /** The command being carried out, as an index into the document's commands. */
   private command = -1;
   private readers: ReadsSampled = [];
 
@@ -155,7 +161,10 @@ export class Analysis {
     return new Analysis(this.scenario, this.forPage, this.checks, this);
   }
 
-  /** The next record; returns what the checks have against it. `complete`: with it, this changefeed's target has every write. */
+  /**
+   * Reads the next record, and returns the violations that it reveals. `complete` names a changefeed whose target has every write as of
+   * this record.
+   */
   observe(record: TraceRecord, complete: ChangefeedId | null = null): readonly Violation[] {
     const { at, event } = record;
     this.length = record.n + 1;
@@ -169,7 +178,7 @@ export class Analysis {
       this.writes.observe(event, (write) => this.onEffective(write, at));
       this.losses.observe(at, event);
     } else if (this.losses.acked.database !== null) this.losses.observe(at, event);
-    // A caption's words may change, so the engine looks them up by this id.
+    // The mark holds the caption's id rather than its text, because the text may change.
     for (const { id } of this.beats.observe(record)) this.mark(at, 'caption', id);
     this.measure(at, event);
     return this.judges.takeNews();
@@ -194,7 +203,7 @@ export class Analysis {
     };
   }
 
-  /** Called on a rhythm of simulated time. */
+  /** Samples lags, outages and traffic. Called every `SAMPLE_US` of simulated time. */
   sample(run: Run): void {
     const { world, watch } = run;
     const { lags, patience, rehearsal, service } = watch;
@@ -296,7 +305,7 @@ export class Analysis {
     this.totals.read.add(event.latencyUs);
   }
 
-  /** A reader's latency is in its own tally. */
+  /** Counts a transaction's read. The latency of a reader client is left out, because each reader has its own statistics. */
   private onTxnRead({ client, request, keys }: EventOf<'txn.read'>, at: SimTime): void {
     if (isReader(client)) {
       this.onAnswer(at);
@@ -328,7 +337,7 @@ export class Analysis {
     if (this.forPage) this.observations.carried.add(at, at - since);
   }
 
-  /** What every changefeed has passed was carried, or replaced by a newer version of its key. */
+  /** Forgets the writes below every changefeed's checkpoint: each was replicated, or replaced by a newer version of its key. */
   private forgetCarried(): void {
     let passed: Ts | null = null;
     for (const checkpoint of this.checkpoints.values())
@@ -344,7 +353,7 @@ export class Analysis {
     switch (event.kind) {
       case 'command.applied':
         this.command = placeOf(event.id);
-        // Faults are marked when they begin and end, in words that say what they do. A continuation changes nothing.
+        // Faults get their marks from `fault.began` and `fault.healed`, which describe their effect. `continueRun` needs no mark.
         if (!['fault', 'heal', 'continueRun'].includes(event.action))
           this.mark(at, MARK_OF[event.action] ?? 'command', event.says, this.command);
         if (!TOLD_BY_EFFECT.includes(event.action)) this.incident(at, event);
@@ -366,7 +375,7 @@ export class Analysis {
         this.incident(at, event);
         return;
       case 'run.drained':
-        // The whole sentence is in the log; here it stands on a flag.
+        // The timeline's flag gets a short label; the log has the whole sentence.
         this.mark(at, 'drained', ['mark.drained']);
         return;
       case 'process.started':
@@ -409,10 +418,10 @@ export class Analysis {
   }
 }
 
-/** The record of what these do is an incident, and says as much as the command. */
+/** Actions whose command is not listed as an incident, because the record of their effect is listed and says as much. */
 const TOLD_BY_EFFECT: readonly string[] = ['fault', 'heal', 'kill', 'restart', 'pause', 'resume'];
 
-/** Actions that break a process or mend it; every other one is an operator's command. */
+/** The kind of timeline mark for actions that break or repair a process. Any other action is marked as an operator's command. */
 const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
   kill: 'fault',
   disaster: 'fault',
@@ -425,7 +434,7 @@ const MARK_OF: Readonly<Partial<Record<string, MarkRow['kind']>>> = {
   resume: 'heal',
 };
 
-/** The checks of a run that has not begun. */
+/** Creates the checks for a new run. */
 export function judgesOf(scenario: ScenarioDoc, checks?: readonly string[]): Judges {
   return Judges.of(
     Basis.of(
@@ -440,7 +449,7 @@ export function judgesOf(scenario: ScenarioDoc, checks?: readonly string[]): Jud
   );
 }
 
-/** The checks that are named, or else those that the document can give something to judge. */
+/** Returns the checks named in `ids`, or else all checks that apply to the scenario. */
 function checksOf(scenario: ScenarioDoc, ids: readonly string[] | undefined): readonly CheckSpec[] {
   if (ids !== undefined) return checksNamed(ids);
   const { cluster } = scenario;
@@ -453,17 +462,17 @@ function checksOf(scenario: ScenarioDoc, ids: readonly string[] | undefined): re
   ];
 }
 
-/** A moment may come at which the tables of both clusters are compared as of the past. */
+/** True if the run may have to compare the tables of both clusters as of a past timestamp. */
 function hasPoints({ cluster, workload }: ScenarioDoc): boolean {
   return cluster.changefeeds.some(hasPrecautions) || (cluster.recovery !== null && workload.some(writesRows));
 }
 
-/** Without a workload there are only the keys that people type, which are raw. */
+/** True if the run can write raw keys. Without a workload the only keys are those that users type, which are raw. */
 function hasRawKeys({ workload }: ScenarioDoc): boolean {
   return workload.length === 0 || workload.some(writesRawKeys);
 }
 
-/** Commands are named c1, c2, … in the order of the document. */
+/** Converts a command's id to its index. Commands are named c1, c2, … in the order of the document. */
 function placeOf(id: string): number {
   return Number(id.slice(1)) - 1;
 }

@@ -5,7 +5,7 @@ const CENTS_PER_USD = 100;
 
 const S_PER_MONTH = 30 * 86_400;
 
-/** What traffic between zones costs. */
+/** The cost in US dollars of sending `bytes` between zones. */
 export function usdOf(bytes: number, { config }: ScenarioDoc): number {
   return (bytes / BYTES_PER_GB) * (config.replication.centsPerGb / CENTS_PER_USD);
 }

@@ -2,31 +2,31 @@ import { Sketch } from '../../base/sketch.ts';
 import type { AgeId, ReadId } from '../../model/series.ts';
 import { WRITES_MIN } from '../../model/figure-table.ts';
 
-/** Totals since the run began. */
+/** Bytes sent between zones and writes answered, as totals since the run began. */
 export interface Sent {
   readonly crossZoneBytes: number;
   readonly writes: number;
 }
 
-/** Bytes between zones for each write that was answered between two totals; null with too few writes. */
+/** Cross-zone bytes per answered write between two totals; null if there were too few writes. */
 export function bytesPerWrite(before: Sent | null, after: Sent | null): number | null {
   if (before === null || after === null || after.writes - before.writes < WRITES_MIN) return null;
   return (after.crossZoneBytes - before.crossZoneBytes) / (after.writes - before.writes);
 }
 
-/** What was measured in one stretch of simulated time. */
+/** The measurements of one interval of simulated time. */
 export class Bucket {
   writes = 0;
   reads = 0;
   write = new Sketch();
   prePropose = new Sketch();
   cdc = new Sketch();
-  /** Largest lag sampled, µs; −1: none. */
+  /** The largest sampled lag in µs; −1 if there was no sample. */
   resolvedLagUs = -1;
   checkpointLagUs = -1;
-  /** Age of the oldest write that waited at a sample, µs; −1: none did. */
+  /** The age in µs of the oldest write that was waiting at a sample; −1 if none was. */
   waitingUs = -1;
-  /** Both as of the last sample; −1 and null without one. */
+  /** The data at risk (`atRiskUs`) and the traffic totals (`sent`) at the bucket's last sample; −1 and null without a sample. */
   atRiskUs = -1;
   sent: Sent | null = null;
   /** Largest age of each materialized view, and largest latency of each reader, µs. */
@@ -37,7 +37,7 @@ export class Bucket {
     this.peaks.set(id, Math.max(us, this.peaks.get(id) ?? 0));
   }
 
-  /** `other` is the later one. */
+  /** Adds the measurements of `other`, which must be the later bucket. */
   merge(other: Bucket): void {
     this.writes += other.writes;
     this.reads += other.reads;

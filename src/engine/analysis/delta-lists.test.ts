@@ -12,7 +12,7 @@ test('equals a plain list of lists, whatever is forgotten on the way', () => {
     standings.push(counts);
     twin.push(counts);
     if (rng.chance(1, 60)) {
-      // Sometimes far back.
+      // Truncate, sometimes far back.
       twin.length -= rng.below(Math.min(twin.length, rng.chance(1, 9) ? 500 : 40) + 1);
       standings.truncate(twin.length);
     }

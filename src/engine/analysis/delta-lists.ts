@@ -4,7 +4,7 @@ import { ByteReader, ByteWriter } from '../../base/bytes.ts';
 const GROUP = 32;
 
 /**
- * Lists of whole numbers that change little from one to the next, of the same length each: one for every sample of a whole run.
+ * A compact sequence of equally long lists of integers that change little from one list to the next, such as one list per sample of a run.
  *
  *     packed   ▒▒▒▒▒▒▒▒ ▒▒▒▒▒▒▒▒ …   groups: the first list, then differences
  *     open     ┊┊┊┊                  the newest, until there are enough for a group
@@ -30,7 +30,7 @@ export class DeltaLists {
     return counts ?? [];
   }
 
-  /** Forgets those from `count` on. */
+  /** Keeps only the first `count` lists. */
   truncate(count: number): void {
     if (count >= this.count) return;
     const cut = this.packed[Math.floor(count / GROUP)];

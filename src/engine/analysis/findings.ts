@@ -9,21 +9,21 @@ import type { ToolError } from '../../model/words/tools.ts';
 import { violationEvent } from './judges.ts';
 import { DeltaLists } from './delta-lists.ts';
 
-/** How the checks stood at a place of the trace. */
+/** The results of the checks at one position of the trace. */
 export interface Standing {
   readonly checks: readonly CheckRow[];
   readonly caveats: readonly Caveat[];
-  /** How the second cluster compares; null where nothing is to be compared. */
+  /** How the downstream cluster's data compares with the upstream's; null if there is nothing to compare. */
   readonly comparison: Comparison | null;
-  /** The same for what changefeeds write to other systems. */
+  /** How the data that changefeeds wrote to other systems compares with the upstream's. */
   readonly targets: readonly TargetComparison[];
   readonly arrivals: readonly Arrival[];
   readonly tables: Omit<TablesRow, 'submitted'> | null;
   readonly alerts: readonly AlertRow[];
   readonly alertGauges: readonly AlertGauge[];
-  /** What a disaster cost so far, null without one. */
+  /** What a disaster has cost so far; null if there was none. */
   readonly recovery: RecoveryReport | null;
-  /** Why the newest tool of a recovery gave up; null unless one did. */
+  /** Why the most recent recovery tool gave up; null if none did. */
   readonly gaveUp: ToolError | null;
   readonly isRecoveringUnsafely: boolean;
   readonly counts: ImportedCounts | null;
@@ -43,30 +43,30 @@ const NOTHING: Omit<Standing, 'checks'> = {
   counts: null,
 };
 
-/** The standing of a run that nobody judges. */
+/** The check results of a run that has no checks. */
 export const UNJUDGED: Standing = { ...NOTHING, checks: [] };
 
 interface Found {
-  /** Ordinal of the record that showed it. */
+  /** The index of the record that revealed the violations. */
   readonly n: number;
   readonly violations: readonly Violation[];
 }
 
 interface Stood {
-  /** Records judged until then. */
+  /** The number of records that had been checked at this point. */
   readonly length: number;
   readonly at: SimTime;
   readonly standing: Omit<Standing, 'checks'>;
 }
 
 /**
- * What the checks found and how they stood on the way, by place in the trace: what a replay traces and a picture of the past
- * shows without judging again.
+ * The violations and check results of a run, by position in the trace. Replays and frames of the past read them instead of running the
+ * checks again.
  */
 export class Findings {
   private found: Found[] = [];
   private stood: Stood[] = [];
-  /** At the same places, counts of all checks: evaluations, then violations. */
+  /** For each entry of `stood`, the counts of all checks: evaluations, then violations. */
   private counts = new DeltaLists();
   private titles: readonly Pick<CheckRow, 'id' | 'title' | 'noticeable'>[] = [];
 
@@ -83,19 +83,19 @@ export class Findings {
     this.counts.push([...evaluations, ...rows.map((row) => row.violations)]);
   }
 
-  /** What was traced behind record `n` because of it. */
+  /** Returns the violation events that were traced right after record `n` because of it. */
   newsOf(n: number): readonly TraceEvent[] {
     if (this.found.length === 0) return NONE;
     const found = this.found[placeBefore(this.found, (each) => each.n <= n)];
     return found?.n === n ? found.violations.map(violationEvent) : NONE;
   }
 
-  /** Shown by the first `length` records. */
+  /** Returns the violations revealed by the first `length` records. */
   violations(length: number): readonly Violation[] {
     return this.found.flatMap(({ n, violations }) => (n < length ? violations : []));
   }
 
-  /** As noted last at or before the end of the first `length` records. */
+  /** Returns the latest check results noted within the first `length` records. */
   standing(length: number): Standing {
     const place = placeBefore(this.stood, (each) => each.length <= length);
     const counts = place < 0 ? [] : this.counts.at(place);
@@ -108,18 +108,18 @@ export class Findings {
     return { checks, ...(this.stood[place]?.standing ?? NOTHING) };
   }
 
-  /** As noted last by a moment. */
+  /** Returns the latest check results noted at or before the time `at`. */
   standingAt(at: SimTime): Standing {
     return this.standing(this.stood[placeBefore(this.stood, (each) => each.at <= at)]?.length ?? 0);
   }
 
-  /** Forgets what records from `length` on showed. */
+  /** Discards the findings of the records from index `length` on. */
   truncate(length: number): void {
     this.found = this.found.slice(0, 1 + placeBefore(this.found, (each) => each.n < length));
     this.keep(1 + placeBefore(this.stood, (each) => each.length <= length));
   }
 
-  /** Forgets how the checks stood before: nobody will go back. */
+  /** Discards all check results but the newest, for a run that never seeks back. */
   forgetStandings(): void {
     const newest = this.stood.length - 1;
     const stood = this.stood[newest];
@@ -130,14 +130,14 @@ export class Findings {
     this.counts.push(counts);
   }
 
-  /** The first `count` standings. */
+  /** Keeps only the first `count` check results. */
   private keep(count: number): void {
     this.stood.length = count;
     this.counts.truncate(count);
   }
 }
 
-/** Place of the last element for which `isBefore` holds, −1 without one; it must hold for a beginning of the list. */
+/** Binary search: the index of the last element for which `isBefore` holds, or −1. `isBefore` must hold for a prefix of the list. */
 function placeBefore<T>(list: readonly T[], isBefore: (element: T) => boolean): number {
   let low = 0;
   let high = list.length;

@@ -5,17 +5,17 @@ import type { EventOf } from '../../model/trace.ts';
 
 /** Appends are kept in blocks, so that a clone shares all but the newest one. */
 const BLOCK = 32;
-/** Who is further behind than this many blocks counts as being as far behind as the oldest one. */
+/** The most blocks of appends kept per Region. A replica that is further behind counts as being at the oldest append kept. */
 const BLOCKS_MAX = 32;
 
-/** Last index and moment of each append, by turns. */
+/** The last index and the time of each append, alternating. */
 type Block = number[];
 
-/** What is known of one Region's log since its leader was elected. */
+/** The appends to one Region's log since its leader was elected. */
 interface Led {
   readonly leader: StoreId;
   newest: Block;
-  /** Newest first. */
+  /** The full blocks of appends, newest first. */
   older: readonly Block[];
 }
 
@@ -23,7 +23,7 @@ interface Led {
 export class Freshness {
   private readonly led: ByRegion<Led>;
 
-  /** `azs[i]`: where store `i + 1` runs. */
+  /** `zones[i]` is the zone of store `i + 1`. */
   constructor(
     private readonly zones: readonly ZoneId[],
     rows: RegionRows,
@@ -45,8 +45,7 @@ export class Freshness {
     led.newest.push(from + terms.length - 1, at);
   }
 
-  /** Adds the age of the newest entry that is now on the disk of another zone. */
-  /** How old the entry is that has reached a disk in another zone than its leader's; −1 for any other. */
+  /** Returns the age of the entry just persisted, if its store is in another zone than the leader; otherwise −1. */
   ageOnPersisted({ region, store, index }: EventOf<'raft.persisted'>, at: SimTime): number {
     const led = this.led.get(region);
     const zone = this.zones[store - 1];
@@ -56,7 +55,7 @@ export class Freshness {
   }
 }
 
-/** When the leader appended the entry at `index`, or the oldest one remembered after it; −1 for one it does not have. */
+/** When the leader appended the entry at `index`, or the oldest later entry still remembered; −1 if the leader does not have the entry. */
 function sinceWhen({ newest, older }: Led, index: number): SimTime {
   let since = -1;
   for (let b = 0, block: Block | undefined = newest; block !== undefined; block = older[b++]) {

@@ -8,9 +8,9 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 
-/** Simulated time per column at first. */
+/** The initial simulated time per column of the heat map. */
 const COLUMN_US = 250_000;
-/** From here on neighbours are merged and columns are twice as long: no picture has more pixels. Even. */
+/** At this many columns, adjacent pairs are merged into columns twice as long, since no picture has more pixels. Must be even. */
 const COLUMNS_MAX = 1_200;
 
 interface Row {
@@ -18,11 +18,11 @@ interface Row {
   readonly startKey: string;
   readonly leader: StoreId;
   readonly writes: number;
-  /** ms; −1 when nobody captures it. */
+  /** The Region's resolved-ts lag in ms; −1 if no changefeed captures the Region. */
   readonly lagMs: number;
 }
 
-/** Rows ascending by start key: a partition of the key space as the newest epochs had it. */
+/** One time slice of the heat map. Its rows ascend by start key, and partition the key space according to the newest epochs. */
 interface Column {
   readonly rows: readonly Row[];
 }
@@ -37,8 +37,8 @@ interface Known {
 }
 
 /**
- * The film of the key space: who held which range, who led it, how much was written, how far it was resolved. Folded
- * from the trace of the upstream cluster alone; clones share all columns.
+ * The heat map of the key space over time: each range's Region, leader, writes and resolved-ts lag. It is computed from the upstream
+ * cluster's trace alone. Clones share all columns.
  */
 export class Heat {
   private columnUs = COLUMN_US;
@@ -61,7 +61,7 @@ export class Heat {
         return;
       case 'region.merge-committed':
         this.regions.delete(event.source);
-        // A store that lags still tells of its own peer of it; ids are never used twice.
+        // A lagging store may still report its peer of the merged Region. Ignoring the id is safe, since ids are never reused.
         this.gone.add(event.source);
         return;
       case 'cdc.resolved':
@@ -69,7 +69,10 @@ export class Heat {
     }
   }
 
-  /** Called on a rhythm of simulated time that divides a column's length; `lagMs` is the age of a timestamp. */
+  /**
+   * Adds a column when one is due. Call at an interval of simulated time that divides a column's length. `lagMs` returns the age of a
+   * timestamp.
+   */
   sample(now: SimTime, lagMs: (ts: Ts) => number): void {
     if (now < (this.columns.length + 1) * this.columnUs) return;
     this.columns.push({ rows: this.rowsNow(lagMs) });
@@ -130,7 +133,7 @@ export class Heat {
     if (known !== undefined && ts > known.resolved) this.regions.set(region, { ...known, resolved: ts });
   }
 
-  /** Regions by start key; where two claim a range (one store is behind), the newer version has it. */
+  /** Returns the Regions by start key. If two claim the same start key because a store lags, the newer version wins. */
   private rowsNow(lagMs: (ts: Ts) => number): Row[] {
     const newest = new Map<string, { readonly id: RegionId; readonly known: Known }>();
     for (const [id, known] of this.regions) {
@@ -157,7 +160,7 @@ export class Heat {
   }
 }
 
-/** Several columns as one: the partition and leaders of the last, the writes of all, the largest lag. */
+/** Merges columns into one, with the Regions and leaders of the last, the sum of the writes, and the largest lag. */
 function merged(columns: readonly Column[]): Column {
   const last = columns[columns.length - 1];
   if (last === undefined || columns.length === 1) return last ?? { rows: [] };
@@ -178,7 +181,7 @@ function merged(columns: readonly Column[]): Column {
   };
 }
 
-/** All boundaries of the columns, evenly thinned to at most `bandsMax`. */
+/** Returns all Region boundaries in the columns, evenly thinned to at most `bandsMax`. */
 function bandsOf(columns: readonly Column[], bandsMax: number): string[] {
   const all = new Set(['']);
   for (const { rows } of columns) for (const { startKey } of rows) all.add(startKey);

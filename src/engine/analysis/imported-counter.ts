@@ -13,13 +13,16 @@ import { pdOf } from '../servers/pd.ts';
 import { currentAmong, regionsOf } from '../servers/regions.ts';
 import { storeActor, storeIds, storeProcess } from '../servers/stores.ts';
 
-/** PD is asked for its obstacle after this long without progress, and then once a second: the answer takes a check of every Region. */
+/**
+ * After this long without progress, PD is asked what blocks it, and then once a second, because the answer requires a check of every
+ * Region.
+ */
 const PATIENCE_US = 2 * US_PER_S;
 
-/** Counts an imported cluster at every sample. */
+/** Counts the Regions, replicas and leaders of an imported cluster at every sample. */
 export class ImportedCounter {
   counts: ImportedCounts;
-  /** One for each change of a count. */
+  /** The points of the progress curve, one for each change of a count. */
   private points: CountPoint[] = [{ at: 0, stopped: 0, done: 0 }];
 
   constructor(
@@ -71,14 +74,14 @@ export class ImportedCounter {
       doneAt,
       obstacle,
     };
-    // Every sample's counts are kept for the past, so equal ones share their memory.
+    // The counts of every sample are kept for seeks, so equal counts share one object.
     if (!samePlain(before, counts))
       this.counts = samePlain(before.stopped, stopped) ? { ...counts, stopped: before.stopped } : counts;
     const last = this.points.at(-1);
     if (last?.stopped !== count || last.done !== done) this.points.push({ at: now, stopped: count, done });
   }
 
-  /** The whole run in about `max` points. Where some must go, the peaks stay. */
+  /** Returns the curve of the whole run in about `max` points. Thinning preserves the peaks. */
   curve(max: number): readonly CountPoint[] {
     const { points } = this;
     if (points.length <= max) return points.slice();
@@ -105,7 +108,7 @@ function firstCounts(scenario: ScenarioDoc): ImportedCounts {
   };
 }
 
-/** Every Region by id, also those that only dead stores hold, and the running stores that lead them. */
+/** Returns all Regions sorted by id, including those that only dead stores hold, and the running store that leads each. */
 function survey(world: World): { regions: Region[]; leaders: Map<RegionId, StoreId> } {
   const leaders = new Map<RegionId, StoreId>();
   for (const id of storeIds(world)) {
@@ -149,7 +152,7 @@ function outageAfter(
   return stopped === 0 ? { ...before, until: now } : { ...before, peak: Math.max(before.peak, stopped) };
 }
 
-/** Stores restarted, or replicas moved and dropped. */
+/** A rehearsal's progress as one number: stores restarted, or replicas moved and dropped. */
 function doneBy(rehearsal: RehearsalProgress, scenario: ScenarioDoc): number {
   return rehearsesRestart(scenario) ? rehearsal.restarted : rehearsal.moved + rehearsal.dropped;
 }

@@ -8,7 +8,7 @@ import { Judges } from './judges.ts';
 
 const S = 1_000_000;
 
-// Between them they break promises of raft, Regions, timestamps, transactions and captures.
+// Together these runs violate guarantees of Raft, Regions, timestamps, transactions and captures.
 test.each([
   ['txn-bank', ['R-TXN-CONFLICT']],
   ['rawkv-case-3-3-transfer', ['R-FLUSH-LEADER']],

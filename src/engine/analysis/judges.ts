@@ -18,14 +18,14 @@ import type { Cause, Caveat } from '../../model/verdict.ts';
 import { put } from '../../model/words/statement.ts';
 import type { Vocabulary } from '../../model/words/statement.ts';
 
-/** Violations of one check that are traced and kept; a broken rule can cause one per write. The rest is counted. */
+/** The most violations of one check that are traced and kept, since a broken rule can cause one per write. The rest are only counted. */
 const VIOLATIONS_KEPT_MAX = 50;
 
-/** What took effect with a record, as bits. */
+/** Bit flags for what took effect with a record: a write, or a step of a transaction. */
 const WRITE = 1;
 const TXN_STEP = 2;
 
-/** The checks that read one kind of record, indexed by the bits above. */
+/** The checks that read one kind of record, indexed by a combination of the bits `WRITE` and `TXN_STEP`. */
 type Readers = readonly (readonly Check[])[];
 
 /** What one check found after one action had forfeited its guarantee. */
@@ -35,19 +35,22 @@ interface Consequence {
   readonly count: number;
 }
 
-/** The checks of a run and what they found. Each is shown the records that it reads, and any while it waits. */
+/**
+ * Runs the checks of a run and collects their findings. A check gets the kinds of record that it declares, and every record while its
+ * `waits` is true.
+ */
 export class Judges {
   readonly basis: Basis;
-  /** Findings count as violations even after an action has forfeited their guarantee. */
+  /** If true, findings count as violations even after an action has forfeited their guarantee. */
   isStrict = false;
   private readonly checks: readonly Check[];
   private readonly readers = new Map<TraceKind, Readers>();
-  /** The few that can wait at all. */
+  /** The few checks that have a `waits` flag. */
   private readonly waiters: readonly Check[];
   private counts: number[];
   private kept: readonly Violation[] = [];
   private consequences: readonly Consequence[] = [];
-  /** To be traced behind the record being observed. */
+  /** New violations, to be traced after the record being observed. */
   private news: Violation[] = [];
 
   constructor(basis: Basis, checks: readonly Check[]) {
@@ -75,12 +78,12 @@ export class Judges {
     for (const check of shown) check.observe(record, this.report);
   }
 
-  /** With this record, the writes have ended and a changefeed has passed them. */
+  /** Tells the checks that, as of this record, the writes have ended and `changefeed` has replicated them all. */
   onComplete(changefeed: ChangefeedId, record: TraceRecord): void {
     for (const check of this.checks) check.onComplete?.(changefeed, record, this.report);
   }
 
-  /** Violations found since the last call. */
+  /** Returns the violations found since the last call. */
   takeNews(): readonly Violation[] {
     if (this.news.length === 0) return NONE;
     const news = this.news;
@@ -103,7 +106,7 @@ export class Judges {
     return total;
   }
 
-  /** Damage that the user chose, and what was not judged. */
+  /** Returns the damage that the user's actions caused, and what the checks could not judge. */
   caveats(now: SimTime): readonly Caveat[] {
     const findings = this.consequences.map(({ first: { check, says }, cause, count }): Caveat => ({
       ...{ id: `${check}/${cause.command}`, kind: 'damage', check, cause },
@@ -113,19 +116,19 @@ export class Judges {
     return [...this.basis.lost.caveats(), ...measured, ...findings];
   }
 
-  /** How the second cluster compares; null before there is a changefeed. */
+  /** How the downstream cluster's data compares with the upstream's; null before there is a changefeed. */
   comparison(now: SimTime): Comparison | null {
     for (const check of this.checks) if (check.comparison !== undefined) return check.comparison(now);
     return null;
   }
 
-  /** How what changefeeds wrote to other systems compares. */
+  /** How the data that changefeeds wrote to other systems compares with the upstream's. */
   targets(): readonly TargetComparison[] {
     for (const check of this.checks) if (check.targets !== undefined) return check.targets();
     return [];
   }
 
-  /** One for each changefeed of which any check knows something. */
+  /** Returns one `Arrival` for each changefeed that any check has information about. */
   arrivals(now: SimTime): readonly Arrival[] {
     const merged = new Map<ChangefeedId, Arrival>();
     for (const arrival of this.checks.flatMap((check) => check.arrivals?.(now) ?? []))
@@ -133,7 +136,7 @@ export class Judges {
     return [...merged.values()];
   }
 
-  /** The tables upstream; null in a document without `cluster.tables`. */
+  /** The upstream tables; null if the document has no `cluster.tables`. */
   tables(): Omit<TablesRow, 'submitted'> | null {
     const { catalogue } = this.basis.writes;
     if (catalogue === ACCOUNTS_ONLY) return null;
@@ -154,7 +157,7 @@ export class Judges {
     }));
   }
 
-  /** Of checks that only some runs give anything to judge, those that had something. */
+  /** Returns the report of each check. A check that applies only to some runs is left out if it evaluated nothing. */
   reports(words: Vocabulary): CheckReport[] {
     const judged = this.checks.filter(({ only, evaluations }) => only === undefined || evaluations > 0);
     return judged.map(({ id, evaluations }) => {
@@ -168,7 +171,7 @@ export class Judges {
     });
   }
 
-  /** False once a check has found something, be it damage; true also where it had nothing to judge. */
+  /** False once `check` has found anything, even damage that an action caused. True otherwise, also if it had nothing to judge. */
   holds(check: string): boolean {
     const at = this.checks.findIndex(({ id }) => id === check);
     return (this.counts[at] ?? 0) === 0 && this.consequences.every(({ first }) => first.check !== check);

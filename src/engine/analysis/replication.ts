@@ -8,7 +8,7 @@ import { isStore, storeActor, storeProcess } from '../servers/stores.ts';
 
 const NO_TRAFFIC = { payloadBytes: 0, ackBytes: 0, heartbeatBytes: 0, snapshotBytes: 0, restBytes: 0 };
 
-/** How the logs of upstream Regions travelled, from the meters of all stores. */
+/** Reports the replication traffic of upstream Regions, summed over the meters of all stores. */
 export function replicationOf(
   scenario: ScenarioDoc,
   world: World,
@@ -41,7 +41,7 @@ export function replicationOf(
       const crosses = from !== to;
       for (const [leader, { entries, bytes }] of traffic.relayed) {
         sum.relayed += entries;
-        // Saved is what the leader would have sent across; a wrong label makes the agent send it across instead.
+        // The saving is what the leader would have sent across zones. With a wrong label, the agent sends it across instead.
         sum.savedBytes += (zoneOf(leader) === to ? 0 : bytes) - (crosses ? bytes : 0);
       }
       if (crosses) {

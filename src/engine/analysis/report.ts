@@ -19,7 +19,7 @@ import { caveatWarnings, reportedCaveats, warningsOf } from './warnings.ts';
 
 const STOPPED_BY = { running: null, ended: null, violated: 'violation', full: 'memory' } as const;
 
-/** What `run --json` prints, from a run and the analysis up to its place; `wallMs` is the caller's to fill in. */
+/** Builds the report that `run --json` prints, from a run and its analysis so far. The caller fills in `wallMs`. */
 export function reportOf(run: Run, analysis: Analysis): Report {
   const { judges, totals, incidents, streams } = analysis;
   const { scenario, world, watch } = run;

@@ -5,12 +5,12 @@ import { SAMPLE_US } from '../run/rates.ts';
 import { Bucket, bytesPerWrite } from './bucket.ts';
 import type { Sent } from './bucket.ts';
 
-/** Above this, neighbours are merged and buckets are twice as long: a chart has fewer pixels than that. */
+/** Above this many buckets, adjacent pairs are merged into buckets twice as long, since a chart has fewer pixels than that. */
 const BUCKETS_MAX = 4_096;
 
 /** Measurements in buckets of simulated time. Only the newest bucket ever changes; clones share the others. */
 export class Series {
-  /** Simulated time per bucket: at first, one for each sample. */
+  /** The simulated time per bucket; initially one sample interval. */
   private bucketUs = SAMPLE_US;
   private buckets: Bucket[] = [];
 
@@ -20,7 +20,7 @@ export class Series {
     bucket.write.add(latencyUs);
   }
 
-  /** A write waited so long in the storage layer before it was proposed. */
+  /** Records that a write waited `waitedUs` in the storage layer before it was proposed. */
   onProposed(at: SimTime, waitedUs: number): void {
     this.at(at).prePropose.add(waitedUs);
   }
@@ -29,12 +29,12 @@ export class Series {
     this.at(at).reads++;
   }
 
-  /** A change became visible on the second cluster so long after it did upstream. */
+  /** Records that a change became visible on the downstream cluster `latencyUs` after it did upstream. */
   onCarried(at: SimTime, latencyUs: number): void {
     this.at(at).cdc.add(latencyUs);
   }
 
-  /** Lags of the changefeed that is furthest behind. */
+  /** Records a changefeed's lags. Each bucket keeps the largest. */
   onLags(at: SimTime, resolvedUs: number, checkpointUs: number): void {
     const bucket = this.at(at);
     if (resolvedUs > bucket.resolvedLagUs) bucket.resolvedLagUs = resolvedUs;
@@ -49,7 +49,10 @@ export class Series {
     this.at(at).sent = sent;
   }
 
-  /** Also makes the bucket exist, so that a run in which nothing is answered has a time axis. */
+  /**
+   * Records the age of the oldest waiting write. Always creates the bucket, so that a run in which nothing is answered still has a time
+   * axis.
+   */
   onWaiting(at: SimTime, us: number | null): void {
     const bucket = this.at(at);
     bucket.waitingUs = Math.max(bucket.waitingUs, us ?? -1);
@@ -59,7 +62,7 @@ export class Series {
     this.at(at).onPeak(id, us);
   }
 
-  /** `[from, to)` in at most `points` buckets, none finer than what was kept. */
+  /** Returns the range `[from, to)` in at most `points` buckets, none finer than the stored ones. */
   window(from: SimTime, to: SimTime, points: number): Omit<SeriesWindow, 'marks'> {
     const first = Math.max(0, Math.floor(from / this.bucketUs));
     const end = Math.min(this.buckets.length, Math.max(first, Math.ceil(to / this.bucketUs)));
@@ -90,9 +93,9 @@ export class Series {
     return copy;
   }
 
-  /** A single bucket has too few writes for a steady figure. */
+  /** Cross-zone bytes per write, over the second that ends with bucket `index`: a single bucket has too few writes for a steady value. */
   private crossZoneBytesAt(index: number): number {
-    // Heartbeats go on after the last write, and would be shared among ever fewer of them.
+    // Heartbeats continue after the last write, and their bytes would be divided among ever fewer writes.
     if (this.buckets[index]?.writes === 0) return NaN;
     const before = index - Math.ceil(US_PER_S / this.bucketUs);
     return bytesPerWrite(this.buckets[before]?.sent ?? null, this.buckets[index]?.sent ?? null) ?? NaN;

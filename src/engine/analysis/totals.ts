@@ -3,22 +3,22 @@ import type { Report } from '../../model/report.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 
-/** What was measured over a whole run, µs. */
+/** Counts and latencies over a whole run. Times are in µs. */
 export class Totals {
   write = new Sketch();
-  /** Gets, and the reads of transactions but those of readers. */
+  /** The latency of gets and of transactions' reads, except those of reader clients. */
   read = new Sketch();
   gets = 0;
   prePropose = new Sketch();
-  /** When clients began, −1: not yet, and when they last had an answer. */
+  /** When the clients sent their first request (`beganAt`) and got their last answer (`endedAt`); −1 until then. */
   beganAt = -1;
   endedAt = -1;
-  /** When YCSB first finished loading its records, and the answers until then. Throughput leaves those out. */
+  /** When YCSB first finished loading its records, and the operations answered until then, which throughput excludes. */
   load: { readonly endedAt: SimTime; readonly gets: number; readonly writes: number } | null = null;
   cdc = new Sketch();
   resolvedLag = new Sketch();
   checkpointLag = new Sketch();
-  /** From a leader's append to the disk of a replica in another zone. */
+  /** The time from a leader's append until the entry is on the disk of a replica in another zone. */
   targetLag = new Sketch();
 
   clone(): Totals {
@@ -41,7 +41,7 @@ export class Totals {
     this.load ??= { endedAt: at, gets: this.gets, writes: this.write.count };
   }
 
-  /** Null before anything was answered. */
+  /** Returns operations per second; null until an operation has been answered. */
   throughput(): Report['throughput'] {
     const { load } = this;
     const us = this.endedAt - (load?.endedAt ?? this.beganAt);

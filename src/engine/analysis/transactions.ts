@@ -24,13 +24,13 @@ interface Hold {
   until: SimTime;
 }
 
-/** Makes `transactions` of the report from the trace. */
+/** Computes the `transactions` section of the report from the trace. */
 export class TransactionMeter {
   private hasAny = false;
   private committed = { onePc: 0, async: 0, twoPc: 0 };
   private aborted = { conflict: 0, deadlock: 0, lockTimeout: 0, lockLost: 0, other: 0 };
   private lockWait = new Sketch();
-  /** The first wait of each transaction that has not got that lock yet. */
+  /** For each transaction that is waiting for a lock, by start ts: the key, and when the wait first began. */
   private waiting = new Map<Ts, { readonly key: string; readonly since: SimTime }>();
   private named: readonly Named[] = [];
   private holds = new Map<Ts, Hold>();
@@ -118,7 +118,10 @@ export class TransactionMeter {
       this.named = this.named.map((each) => (each.request === request ? { ...each, ...change } : each));
   }
 
-  /** Before its first prewrite, a transaction cannot commit without its client. */
+  /**
+   * Ends the open transactions of a crashed client. One that has sent no prewrite is aborted, since it cannot commit without its client;
+   * any other has an unknown result.
+   */
   private onCrashed(process: ProcessId, at: SimTime): void {
     for (const each of this.named) {
       if (each.client !== process || each.state !== 'open') continue;

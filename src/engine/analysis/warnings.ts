@@ -20,7 +20,7 @@ import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import type { Outage } from '../outcome/outages.ts';
 
-/** What breaks no promise, and what the reader of a report would yet want to know. */
+/** Returns a report's warnings: facts that violate no guarantee, but that its reader would want to know. */
 export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): string[] {
   const { scenario, world, watch, conductor } = run;
   const warnings = [true, false].flatMap((hasMajority) =>
@@ -61,7 +61,10 @@ export function warningsOf(run: Run, { delivery, notCarriedOut }: Outcome): stri
   return warnings;
 }
 
-/** A document has only the schedulers that it names, so its outage may be one that a stock cluster would end. */
+/**
+ * Warns of a slow store that keeps its leaders. A document has only the schedulers that it names, so a stock cluster might have ended this
+ * outage.
+ */
 function slowStoreWarning({ world }: Run): string[] {
   const store = pdOf(world).state.unevictedSlowStore(world.now);
   if (store === null) return [];
@@ -70,10 +73,10 @@ function slowStoreWarning({ world }: Run): string[] {
   ];
 }
 
-/** Programs look for these sentences in `warnings` without the prefix that the other caveats have. */
+/** Caveats that appear in `warnings` without the prefix of the other caveats, because programs search for these exact sentences. */
 const UNPREFIXED: ReadonlySet<string> = new Set(['unjudged.rest', 'unjudged.unsafe-recovery']);
 
-/** A line for each caveat. The memory budget has its own warning, which says how to get further. */
+/** Returns a warning line for each caveat, except the memory budget's, which has its own warning with advice. */
 export function caveatWarnings(caveats: readonly Caveat[], scenario: ScenarioDoc): string[] {
   return caveats
     .filter(({ why }) => why !== 'memory')
@@ -84,7 +87,7 @@ export function caveatWarnings(caveats: readonly Caveat[], scenario: ScenarioDoc
     );
 }
 
-/** The caveats of a run as its report has them. */
+/** Converts the caveats of a run to the report's `damage` and `notJudged`. */
 export function reportedCaveats(
   caveats: readonly Caveat[],
   scenario: ScenarioDoc,
@@ -129,7 +132,7 @@ function stuckWarning({ id, state, lagMs, sinceMs, why, restarts }: Delivery): s
   return `changefeed ${id} has been in error ${since}, with ${counted(restarts, 'restart')}, and is ${lag}${reason}`;
 }
 
-/** One line for all of them: the longest stands for the rest. */
+/** Returns one warning for all the outages, which describes the longest. */
 function outageWarning(outages: readonly Outage[], now: SimTime): string[] {
   const lengthOf = ({ since, until }: Outage) => (until ?? now) - since;
   const [longest] = outages.toSorted((a, b) => lengthOf(b) - lengthOf(a));

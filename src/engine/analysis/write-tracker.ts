@@ -3,7 +3,7 @@ import type { RegionId } from '../../model/ids.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import type { Ts } from '../../model/ts.ts';
 
-/** A stamped write that took effect: its entry was applied by the first peer. */
+/** A timestamped write that took effect, because some peer applied its entry. */
 export interface EffectiveWrite {
   readonly upstream: boolean;
   readonly region: RegionId;
@@ -17,8 +17,8 @@ interface Proposed {
 }
 
 /**
- * Pairs each stamped write in a leader's log with the first apply of its entry. A write whose entry was replaced
- * never took effect and is forgotten when its place in the log has been applied.
+ * Pairs each timestamped write in a leader's log with the first apply of its entry. A write whose entry was replaced never took effect, and
+ * is forgotten once its log index has been applied.
  */
 export class WriteTracker {
   private readonly regions = new Map<RegionId, InFlight<number, Proposed>>();
@@ -31,7 +31,7 @@ export class WriteTracker {
     else if (kind === 'region.merge-committed') this.regions.delete(event.source);
   }
 
-  /** Writes in logs that are not applied anywhere. */
+  /** The number of writes that are in a log but not yet applied on any peer. */
   pending(): number {
     let count = 0;
     for (const region of this.regions.values())
@@ -42,7 +42,7 @@ export class WriteTracker {
   clone(): WriteTracker {
     const copy = new WriteTracker();
     for (const [id, entries] of this.regions) {
-      // The list of an entry still grows while its request is being proposed.
+      // Copy each entry's list of writes, because it still grows while the request is being proposed.
       const copied = new InFlight<number, Proposed>();
       for (const [index, { term, writes }] of entries) copied.set(index, { term, writes: writes.slice() });
       copy.regions.set(id, copied);

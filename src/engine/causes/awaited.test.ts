@@ -110,7 +110,7 @@ describe('a lock', () => {
   });
 
   test('is as old as its start ts', () => {
-    // PD's clock is a few milliseconds off.
+    // PD's clock is a few milliseconds off, so the time is only approximate.
     expect(ofLock('a', START_TS, locked(null))?.chain).toEqual([
       ['via.lock', 'a', 1, 1, expect.closeTo(400 * MS, -4)],
     ]);

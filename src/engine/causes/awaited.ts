@@ -21,13 +21,13 @@ import { ofPd } from './pd.ts';
 import type { Present } from './present.ts';
 import { ofApplying, ofMerge, ofOutdated, ofRequest, ofWriting, regionLeadership } from './region.ts';
 
-/** The chain of transactions that wait for each other is for a person to read. */
+/** The most locks followed through transactions that wait for each other, since a person has to read the chain. */
 const LOCKS_MAX = 4;
 
-/** The transactions whose locks have been followed so far. */
+/** The start timestamps of the transactions whose locks have been followed so far. */
 type Holders = readonly Ts[];
 
-/** What keeps `asker` from all that it has asked for. */
+/** Returns the worst obstacle to the replies that `asker` awaits. */
 export function ofAwaited(
   asker: ProcessId,
   all: readonly AwaitedReply[],
@@ -74,7 +74,7 @@ function ofCall(
   const region = at.regions(at.world.process(pd).cluster).find(key)?.region;
   const waiting = store === null ? backoff(asker) : null;
   if (region === undefined) return waiting;
-  // A read needs no disk, but waits for what is committed and not applied.
+  // A read needs no disk, but waits for entries that are committed and not yet applied.
   const atLeader = (leader: ProcessId) =>
     isRead
       ? heaviest(ofApplying(leader, region.id, at), ofMerge(leader, region.id, at))
@@ -84,7 +84,7 @@ function ofCall(
     isRead && leader !== null && mayReadFollowers(asker, at)
       ? ofReplicaRead(asker, store, leader, region, at)
       : ofRequest(asker, store, region, at, atLeader);
-  // A former leader turns a write down only once its worker gets to it.
+  // A former leader rejects a write only once its storage worker reaches it.
   const queued = isRead || store === null ? null : ofWorker(store, STORAGE_LANE, routed, at);
   const astray = endedBy('timeout', heaviest(ofOutdated(store, routed, at), queued));
   return via(['via.region', region.id], heaviest(found, astray, waiting));
@@ -95,7 +95,10 @@ function mayReadFollowers(client: ProcessId, { world }: Present): boolean {
   return policy !== null && (policy.replicaRead !== 'leader' || policy.stalenessUs > 0);
 }
 
-/** A follower asks its leader for a read index, and applies up to it. After a timeout the reader tries another replica. */
+/**
+ * Returns what delays a follower read. A follower asks its leader for a read index, and applies up to it. After a timeout the reader tries
+ * another replica.
+ */
 function ofReplicaRead(
   reader: ProcessId,
   store: ProcessId | null,
@@ -119,7 +122,7 @@ function appliedAt(store: ProcessId, region: RegionId, { world }: Present): numb
   return storeActor(world.process(store)).replica(region)?.appliedIndex ?? 0;
 }
 
-/** What keeps the transaction of a lock from ending; null if the lock is gone. */
+/** Returns what keeps the transaction that holds a lock from ending; null if the lock is gone. */
 export function ofLock(key: string, startTs: Ts, at: Present, locks: Holders = []): Found {
   return at.once(`lock ${startTs} ${locks.join()} ${key}`, () => followLock(key, startTs, at, locks));
 }
@@ -131,7 +134,7 @@ function followLock(key: string, startTs: Ts, at: Present, locks: Holders): Foun
     if (led?.lock.startTs !== startTs) continue;
     const since = Math.max(0, world.now - at.ageUs(startTs));
     const abandoned = finding(['cause.lock-abandoned', key], [process.id], { since, end: 'lock-ttl' });
-    // Whoever ends the transaction needs the Regions of this lock and of its primary.
+    // Ending the transaction needs the Regions of both this lock and its primary.
     const regions = [encodeRawKey(key), led.lock.primary].map((each) =>
       ofWritingKey(each, process.cluster, at),
     );
@@ -152,7 +155,10 @@ function ofWritingOnce(leader: ProcessId, region: Region, at: Present): Found {
   return at.once(`writing ${leader} ${region.id}`, () => ofWriting(leader, region, at));
 }
 
-/** Null if no client runs that transaction any more. Others end one that is stuck once its locks have expired. */
+/**
+ * Returns what delays the transaction that holds a lock; null if no client runs it any more. Other transactions end a stuck one once its
+ * locks have expired.
+ */
 function ofHolder(key: string, startTs: Ts, since: SimTime, at: Present, locks: Holders): Found {
   for (const process of clientProcesses(at.world)) {
     const { id } = process;
@@ -163,7 +169,7 @@ function ofHolder(key: string, startTs: Ts, since: SimTime, at: Present, locks: 
     const stuck =
       ofProcess(id, at) ??
       (locks.length < LOCKS_MAX ? ofAwaited(id, awaited, at, [...locks, startTs]) : null);
-    // Its heartbeats keep the locks of a transaction alive that only waits for another.
+    // A transaction that only waits for another keeps its locks alive with heartbeats, so they do not expire.
     const expiring =
       stuck !== null && needsAction(stuck) && stuck.end !== 'commit' ? endedBy('lock-ttl', stuck) : stuck;
     const txn = client.transaction(startTs);
@@ -172,7 +178,10 @@ function ofHolder(key: string, startTs: Ts, since: SimTime, at: Present, locks: 
   return null;
 }
 
-/** A workload's transaction holds its locks for milliseconds. A named one is a cause in its own right. */
+/**
+ * Describes a held lock as an obstacle. A workload's transaction holds its locks for milliseconds, but a named transaction is a cause in
+ * its own right.
+ */
 function heldBy(txn: OpenTxn | null, key: string, client: ProcessId, since: SimTime): Finding {
   const name = txn?.name ?? null;
   if (txn === null || name === null)
@@ -203,7 +212,7 @@ function ofTarget(
   );
 }
 
-/** What keeps `asker` from writing to a server with one disk. */
+/** Returns what keeps `asker` from writing to a server with one disk. */
 export function ofServer(asker: ProcessId, server: ProcessId, at: Present): Found {
   return heaviest(between(asker, server, at), ofDisk(server, at));
 }

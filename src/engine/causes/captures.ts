@@ -14,7 +14,7 @@ export function captureWaits(process: ProcessId, changefeed: ChangefeedId, at: P
   return at.once(`${process} ${changefeed}`, () => captureActor(at.world.process(process)).waits(changefeed));
 }
 
-/** The owner of a changefeed's capture cluster, or else why it has none that works. */
+/** Returns the owner of a changefeed's capture cluster, or else why there is no working owner. */
 export function ownership(
   changefeed: ChangefeedId,
   at: Present,
@@ -23,7 +23,7 @@ export function ownership(
   const all = captures(at.world, changefeed);
   const away = all.map(({ id }) => ofAbsence(id, at));
   if (!away.includes(null)) return none(ofAll(away));
-  // The second cluster has a capture and an etcd of its own.
+  // The downstream cluster has a capture and an etcd of its own.
   const isUpstream = all[0]?.cluster === 'upstream';
   const etcd = isUpstream ? via(['via.etcd'], ofEtcdItself(at)) : null;
   if (isStop(etcd)) return none(etcd);
@@ -38,14 +38,17 @@ export function ownership(
   );
 }
 
-/** What keeps a capture from writing to its etcd. */
+/** Returns what keeps a capture from writing to its etcd. */
 export function ofItsEtcd(process: ProcessId, changefeed: ChangefeedId, at: Present): Found {
   const { etcd } = captureWaits(process, changefeed, at);
   const isUpstream = at.world.process(process).cluster === 'upstream';
   return via(['via.etcd'], isUpstream ? ofEtcd(process, etcd, at) : ofServer(process, etcd, at));
 }
 
-/** Others wait for a capture that cannot renew its session until that has expired. Null while it is in order. */
+/**
+ * Returns what keeps a capture from renewing its etcd session; null if the session is healthy. The other captures wait until the session
+ * has expired.
+ */
 export function ofSession(capture: CaptureId, changefeed: ChangefeedId, at: Present): Found {
   const process = processOfCapture(capture);
   const absence = ofAbsence(process, at);

@@ -26,7 +26,10 @@ function withOwner(changes: (own: OwnerWaits) => Partial<OwnerWaits>, at = after
   return at;
 }
 
-/** The span of `capture-b` has these waits, or is not there for null. The checkpoint stands at it, or else at the other span. */
+/**
+ * Gives the span of `capture-b` these waits, or removes it if `changes` is null. With `isSlowest` this span holds the checkpoint back,
+ * otherwise the other span.
+ */
 function withSpan(changes: Partial<SpanWaits> | null, isSlowest = true, at = after()): Present {
   const { spans } = captureOf(at, 'capture-b').waits('cf');
   amend(captureOf(at, 'capture-b'), 'waits', {

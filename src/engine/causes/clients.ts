@@ -15,10 +15,10 @@ import { ofPd } from './pd.ts';
 import type { Present } from './present.ts';
 import { ofWriting, regionLeadership, waitsAt } from './region.ts';
 
-/** Only the oldest requests decide what is said, and an overloaded client has thousands. */
+/** The most requests examined per client. Only the oldest determine the cause, and an overloaded client has thousands. */
 const REQUESTS_MAX = 32;
 
-/** Why writes wait, with the Regions that share each cause. A Region that has stopped counts whether or not anybody writes to it. */
+/** Returns why writes wait, with the Regions that share each cause. A stopped Region counts even if no client writes to it. */
 export function writeWaits(at: Present): Service['waits'] {
   const { service } = at.run.watch;
   const { moving } = service;
@@ -57,7 +57,7 @@ function refusingRegions(at: Present): Waiting[] {
     const leader = region === undefined ? null : regionLeadership(region, at).leader;
     if (region === undefined || leader === null) return [];
     const waits = waitsAt(leader, region.id, at);
-    // The list of refusals is only as new as its last sample.
+    // The list of refusals dates from the last sample, so check that the store still lacks timestamps.
     if (waits?.isOutOfTimestamps !== true) return [];
     const found = ofPd(leader, waits.pd, at) ?? finding(['cause.finding-pd', leader], [leader]);
     return [[region.id, causeOf(found, from), true]];
@@ -74,7 +74,7 @@ function stoppedRegions(at: Present): Waiting[] {
     const since = stoppedAt.get(region.id);
     const { leader, lost } = regionLeadership(region, at);
     const found = leader !== null && since !== undefined ? ofWriting(leader, region, at) : lost;
-    // The list of outages is only as new as its last sample.
+    // The list of outages dates from the last sample, so require an obstacle that exists now.
     return ifStopOr(since !== undefined && (found?.weightUs ?? 0) >= WEIGHT_US.work, found) === null
       ? []
       : [[region.id, causeOf(found, since ?? at.world.now)]];
@@ -89,7 +89,7 @@ function lateWrites(client: Process, at: Present): Waiting[] {
     const isHindered =
       world.now - since > silentAfterUs(run.watch.patience.waitsUs) &&
       (found?.weightUs ?? 0) > WEIGHT_US.work;
-    // Transactions wait for each other's locks in a healthy cluster too.
+    // Lock waits are normal in a healthy cluster, so a slow request alone is not reported.
     if (!isStop(found) && !isHindered && !run.watch.service.isUnserved(request, world.now)) return [];
     const [first] = found?.chain ?? [];
     const locked = first?.[0] === 'via.lock' ? first[2] : null;
@@ -97,7 +97,7 @@ function lateWrites(client: Process, at: Present): Waiting[] {
   });
 }
 
-/** The requests of a client that have taken longer than distance explains, the oldest first. */
+/** Returns a client's requests that have taken longer than distance explains, oldest first. */
 export function slowRequests(client: Process, at: Present) {
   const actor = clientActor(client);
   const lateAt = at.world.now - at.run.watch.patience.waitsUs;
@@ -118,7 +118,7 @@ export function slowRequests(client: Process, at: Present) {
     });
 }
 
-/** Why a reader gets no answer; null while it does, or wants none. */
+/** Returns why a reader gets no answer; null while it gets answers, or has nothing left to read. */
 export function readerCause(reader: Process, at: Present): Cause | null {
   const { world, run } = at;
   const actor = readerActor(reader);
@@ -135,7 +135,7 @@ export function readerCause(reader: Process, at: Present): Cause | null {
     : null;
 }
 
-/** A read that is turned down at once leaves no request to follow. */
+/** Returns why a reader's last read failed. A read that is rejected at once leaves no open request to follow. */
 function ofLastRead(reader: Process, at: Present): Found {
   const actor = readerActor(reader);
   const failure = actor.recent.ended.at(-1)?.trouble ?? null;

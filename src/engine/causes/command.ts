@@ -18,7 +18,7 @@ import type { Present } from './present.ts';
 import { ofApplying, ofRequest, ofWriting } from './region.ts';
 import { ofStatement } from './statement.ts';
 
-/** What keeps an order from being carried out. */
+/** Returns what keeps an order from being carried out. */
 export function ofOrder(order: Order, at: Present): Found {
   switch (order[0]) {
     case 'operator':
@@ -69,7 +69,7 @@ function ofClient(client: ProcessId, at: Present): Found {
   return ofProcess(client, at) ?? heaviest(...typed().map(({ found }) => found));
 }
 
-/** PD gives each step to the Region's leader. */
+/** Returns what delays a PD operator. PD sends each step to the Region's leader. */
 function ofOperator(id: RegionId, step: Step | PdOrder, at: Present): Found {
   const region = at.regions('upstream').byId(id)?.region;
   if (region === undefined) return null;
@@ -78,7 +78,10 @@ function ofOperator(id: RegionId, step: Step | PdOrder, at: Present): Found {
   );
 }
 
-/** Beyond a majority, a merge needs every replica to have caught up, and a move needs the store that it moves to. */
+/**
+ * Returns what delays an operator's step, apart from a missing majority: a merge needs every replica to have caught up, and a move needs
+ * its destination store.
+ */
 function ofStep(step: Step | PdOrder, { id, peers }: Region, leader: ProcessId, at: Present): Found {
   const ofStore = (store: StoreId) => ofServer(leader, storeProcess(store), at);
   switch (step.type) {

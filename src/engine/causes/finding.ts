@@ -5,9 +5,9 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { CauseStatement, ChainLink } from '../../model/words/causes.ts';
 
-/** A candidate for a cause. */
+/** An obstacle on the path of a wait, and so a candidate for the wait's cause. */
 export interface Finding extends Omit<Cause, 'sinceMs' | 'endsAtMs'> {
-  /** About how much delay it explains. Of several on the path of a wait, the heaviest is the cause. */
+  /** Roughly how much delay the obstacle explains. Of several on the path of a wait, the heaviest is the cause. */
   readonly weightUs: number;
   readonly since: SimTime | null;
   readonly endsAt: SimTime | null;
@@ -16,8 +16,8 @@ export interface Finding extends Omit<Cause, 'sinceMs' | 'endsAtMs'> {
 export type Found = Finding | null;
 
 /**
- * Nothing gets past a `stop`. A `step` of a recovery outweighs a link or disk that is only a little slow. `work` goes on in a healthy
- * cluster too, so it explains a delay only where nothing else does.
+ * The weights of three classes of obstacle. A `stop` blocks all progress. A `step` of a recovery outweighs a link or disk that is only
+ * slightly slow. `work` also happens in a healthy cluster, so it explains a delay only if nothing else does.
  */
 export const WEIGHT_US = { stop: Infinity, step: 600_000, work: 100_000 } as const;
 
@@ -47,22 +47,25 @@ export function isStop(found: Found): boolean {
   return found?.weightUs === WEIGHT_US.stop;
 }
 
-/** What only slows a path, or is a passing step, counts only where that path is late. */
+/** Returns `found` if it blocks all progress, or if the path is late. An obstacle that is only slow or temporary does not count otherwise. */
 export function ifStopOr(isLate: boolean, found: Found): Found {
   return isLate || isStop(found) ? found : null;
 }
 
-/** Of several things that are all needed. Among equals the first wins. */
+/** Returns the heaviest obstacle, for a wait that needs all of several things. Among equals the first wins. */
 export function heaviest(...all: readonly Found[]): Found {
   return all.reduce((best, each) => (isHeavier(each, best) ? each : best), null);
 }
 
-/** Of several things of which any one would do. */
+/** Returns the lightest obstacle, for a wait that needs any one of several things. */
 export function lightest(all: readonly Found[]): Found {
   return all.reduce((best, each) => (isHeavier(best, each) ? each : best), all[0] ?? null);
 }
 
-/** Of two stops, the one that needs a person outlasts the other. After that, the older one has caused more of the delay. */
+/**
+ * Compares obstacles by weight. At equal weight, one that needs an operator is heavier because it lasts longer; then the older of two
+ * stops, which has caused more of the delay.
+ */
 function isHeavier(a: Found, b: Found): boolean {
   if (a === null || b === null) return a !== null;
   if (a.weightUs !== b.weightUs) return a.weightUs > b.weightUs;
@@ -71,8 +74,8 @@ function isHeavier(a: Found, b: Found): boolean {
 }
 
 /**
- * What holds a majority back: the obstacle of the slowest member that it cannot do without. A failure that would leave a majority
- * by itself is named with the older ones.
+ * Returns what holds a majority back: the obstacle of the slowest member that the majority needs. A failure that alone would leave a
+ * majority is named together with the older failures.
  */
 export function ofMajority<M>(
   members: readonly M[],
@@ -90,7 +93,7 @@ export function ofMajority<M>(
   return together(found, others);
 }
 
-/** What stops all of several members, of which any one would do. */
+/** Returns what stops all of several members, when any one of them would be enough. */
 export function ofAll(obstacles: readonly Found[]): Found {
   return ofMajority(
     obstacles,
@@ -99,7 +102,7 @@ export function ofAll(obstacles: readonly Found[]): Found {
   );
 }
 
-/** Names all processes that are down, or all that are paused. */
+/** If `found` is a process that is down or paused, extends it to name all processes in that state. */
 function withAlike(found: Found, all: readonly Found[]): Found {
   const kind = found?.says[0];
   if (found === null || (kind !== 'cause.down' && kind !== 'cause.paused')) return found;
@@ -113,12 +116,12 @@ function withAlike(found: Found, all: readonly Found[]): Found {
   };
 }
 
-/** One fault can stand in the way of several members, with other words for each. */
+/** True if two obstacles are the same failure. One fault can block several members, with a different statement for each. */
 function isSameFailure(a: Finding, b: Found): boolean {
   return b !== null && (haveSameRoot(a, b) || (a.fault !== null && a.fault === b.fault));
 }
 
-/** The repair of `main` ends the wait, so its processes come first. */
+/** Combines several failures into one obstacle. The processes of `main` come first, because repairing `main` ends the wait. */
 function together(main: Finding, all: readonly Finding[]): Finding {
   const failures = all
     .filter((each) => all.find((other) => isSameFailure(each, other)) === each)
@@ -133,7 +136,7 @@ export function via(link: ChainLink, found: Found): Found {
   return found && { ...found, chain: [link, ...found.chain] };
 }
 
-/** The cluster gets around a stop by itself. */
+/** If `found` is a stop, records that the cluster gets around it by itself, by means of `end`. */
 export function endedBy(end: CauseEnd, found: Found, endsAt: SimTime | null = null): Found {
   return found !== null && isStop(found) ? { ...found, end, endsAt } : found;
 }

@@ -8,14 +8,17 @@ import type { Present } from './present.ts';
 export interface Group {
   readonly voters: readonly ProcessId[];
   readonly isMajority: (some: readonly ProcessId[]) => boolean;
-  /** The member with the newest term that takes itself for the leader and is not down. */
+  /** Of the members that are not down and consider themselves leader, the one with the highest term. */
   readonly leader: ProcessId | null;
 }
 
 export interface Leadership {
-  /** Null where the group has no leader that a majority follows. */
+  /** The leader that a majority follows; null if the group has none. */
   readonly leader: ProcessId | null;
-  /** Without a leader: the members that could win an election, and what has cost the group its leader, or keeps it from a majority. */
+  /**
+   * Set only without a leader: `heirs` are the members that could win an election, and `lost` is what cost the group its leader or keeps it
+   * from a majority.
+   */
   readonly heirs: readonly ProcessId[];
   readonly lost: Found;
 }
@@ -34,7 +37,7 @@ export function leadershipOf(group: Group, at: Present): Leadership {
     const lost = lightest(campaigns) ?? ofMajority(voters, (voter) => ofProcess(voter, at), group.isMajority);
     return { leader: null, heirs, lost };
   }
-  // A member that has been away for longer did not lead.
+  // Sort the most recently lost member first: one that has been unreachable for longer was not the leader.
   const away = voters
     .map((voter) => between(heir, voter, at))
     .filter(isStop)
@@ -42,20 +45,20 @@ export function leadershipOf(group: Group, at: Present): Leadership {
   return { leader: null, heirs, lost: unheard ?? away[0] ?? lightest(campaigns) };
 }
 
-/** What keeps a member from its majority. `also` is what each voter needs besides, in order to answer. */
+/** Returns what keeps `asker` from hearing from a majority. `also` returns any further obstacle to a voter's answer. */
 export function ofQuorum(
   { voters, isMajority }: Group,
   asker: ProcessId,
   at: Present,
   also: (voter: ProcessId) => Found = () => null,
 ): Found {
-  // The disk of a process that has stopped does not matter.
+  // The disk of a stopped process does not matter.
   const ofVoter = (voter: ProcessId) =>
     ofProcess(voter, at) ?? heaviest(between(asker, voter, at), also(voter));
   return ofMajority(voters, ofVoter, isMajority);
 }
 
-/** What keeps `asker` from whoever leads, or may lead next. */
+/** Returns what keeps `asker` from reaching the leader, or any member that may lead next. */
 export function wayToLeader(asker: ProcessId, { leader, heirs }: Leadership, at: Present): Found {
   return lightest((leader === null ? heirs : [leader]).map((each) => between(asker, each, at)));
 }

@@ -16,7 +16,10 @@ const RAW: ScenarioDoc = {
     ticdc: { ...config.ticdc, ...TICKS, safeIntervalUs: 400_000 },
   },
 };
-/** A report takes a tick of the owner, a heartbeat and a tick of the processor. A row takes a flush, a tick of the sink and a write. */
+/**
+ * A progress report takes a tick of the owner, a heartbeat and a tick of the processor. Writing a row takes a sorter flush, a tick of the
+ * sink and a write.
+ */
 const [REPORT_US, WRITE_US] = [20 + 30 + 1, 200 + 300 + 1_000];
 
 test('a Region may be behind by its cached timestamps, two rounds and two writes, and a span by the safe interval more', () => {

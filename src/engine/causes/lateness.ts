@@ -4,22 +4,25 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { rawDelaysUs } from '../../scenario/document/raw-delays.ts';
 import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
 
-/** What counts as late. Each bound is the most that a healthy cluster with these timers and distances takes. */
+/** The thresholds above which a lag counts as late. Each is the longest that a healthy cluster with these timers and distances takes. */
 
 /**
- * A resolved ts is published once a round, may miss one in a split or a transfer, and waits for a majority and for the writes in flight.
- * Raw writes take their timestamps from a batch, which is older than PD's clock.
+ * The lag above which a Region's resolved ts is late. A resolved ts is published once a round, may miss a round in a split or a transfer,
+ * and waits for a majority and for the writes in flight. Raw writes take their timestamps from a batch, which is older than PD's clock.
  */
 export function regionLateUs(scenario: ScenarioDoc): number {
   return rawDelaysUs(scenario).cachedUs + 2 * scenario.config.cdc.minTsIntervalUs + 2 * waitsUsOf(scenario);
 }
 
-/** A capture keeps a safe distance below what its Regions have resolved. */
+/** The lag above which a span's resolved ts is late. A capture stays a safe interval below what its Regions have resolved. */
 export function spanLateUs(scenario: ScenarioDoc): number {
   return regionLateUs(scenario) + rawDelaysUs(scenario).safeIntervalUs;
 }
 
-/** Resolved rows then wait for each tick on their way, and each barrier takes a round trip through the owner. */
+/**
+ * The lag above which a changefeed's checkpoint is late. Resolved rows wait for each tick on their way, and each barrier takes a round trip
+ * through the owner.
+ */
 export function checkpointLateUs(scenario: ScenarioDoc, spec: ChangefeedSpec | null): number {
   const { ownerTickUs, processorTickUs, heartbeatUs, sorterFlushUs, sinkTickUs } = scenario.config.ticdc;
   const reportUs = ownerTickUs + Math.max(ownerTickUs, heartbeatUs) + processorTickUs;

@@ -76,7 +76,7 @@ describe('a link', () => {
       expect(found).toMatchObject({ says: ['cause.zone-cut-off', 'az-2', 'store-2'], who: ['store-2'] });
   });
 
-  /** With a connection whose state is changed by hand. */
+  /** Returns the obstacle on a link after `changes` were made directly to its connection's state. */
   function linkWith(changes: object, ...script: Script) {
     const at = after(...script);
     Object.assign(must(at.world.process('store-1').out.get('store-2'), 'connection'), changes);

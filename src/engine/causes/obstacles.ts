@@ -10,13 +10,13 @@ import { finding, heaviest, isStop, WEIGHT_US, work } from './finding.ts';
 import type { Finding, Found } from './finding.ts';
 import type { Present } from './present.ts';
 
-/** What is wrong with one process, link, disk or worker; null if nothing is. */
+/** Functions that return what is wrong with one process, link, disk or worker, or null if nothing is. */
 
-/** A request or a round of Raft meets a slow link or disk about this often. */
+/** Roughly how many times a request or a round of Raft passes through a slow link or disk. */
 const PASSES = 4;
-/** A loss breaks a connection, and what follows is a backoff: 5 % of messages weigh as much as a second. */
+/** The weight of message loss. A loss breaks a connection and causes a backoff, so 5 % loss weighs as much as a second. */
 const LOSS_US_PER_PPM = 20;
-/** Less than this makes nothing late. */
+/** A fault that adds less delay than this is ignored, since it makes nothing late. */
 const SLOW_MIN_US = 5_000;
 
 export function ofProcess(id: ProcessId, { world, run }: Present): Found {
@@ -32,7 +32,7 @@ export function ofProcess(id: ProcessId, { world, run }: Present): Found {
   });
 }
 
-/** What keeps `from` from getting an answer of `to`. */
+/** Returns what keeps `from` from getting an answer from `to`. */
 export function between(from: ProcessId, to: ProcessId, at: Present): Found {
   if (from === to) return ofProcess(to, at);
   return at.once(
@@ -41,7 +41,7 @@ export function between(from: ProcessId, to: ProcessId, at: Present): Found {
   );
 }
 
-/** One direction. */
+/** Returns what is wrong with the link from `from` to `to`, in that direction only. */
 export function ofLink(from: ProcessId, to: ProcessId, at: Present): Found {
   const [sender, receiver] = [at.world.process(from), at.world.process(to)];
   const broken = ofFaults([from, to], at, (effect, fault) => {
@@ -82,7 +82,10 @@ export function ofDisk(process: ProcessId, at: Present): Found {
   });
 }
 
-/** A worker of a store, for the work of one Region; 0 for work of none. Where it only waits for a sick disk, the disk is named. */
+/**
+ * Returns what delays a store's worker for one Region, or for work of no Region if `region` is 0. If the worker only waits for a faulty
+ * disk, the disk is named.
+ */
 export function ofWorker(process: ProcessId, lane: string, region: RegionId, at: Present): Found {
   const found = ofFaults([process], at, (effect) => {
     if (!('lane' in effect) || effect.process !== process || effect.lane !== lane) return null;
@@ -97,14 +100,14 @@ export function ofWorker(process: ProcessId, lane: string, region: RegionId, at:
 
 export function ofClock(process: ProcessId, at: Present): Found {
   const offsetUs = Math.abs(at.world.conditions.clockOffsetUs(process, at.world.now));
-  // Timestamps go on from wherever the clock is, so its error explains a delay only where no step does.
+  // Timestamps continue from wherever the clock is, so a clock error explains a delay only if no recovery step does.
   const weightUs = Math.min(offsetUs, 2 * WEIGHT_US.work);
   return ofFaults([process], at, (effect) =>
     effect.type === 'clock-skew' && effect.process === process ? [['cause.clock', process], weightUs] : null,
   );
 }
 
-/** A target has answered with this error. Without a fault behind it, the next try may succeed. */
+/** Returns the obstacle for an error that a target answered with. Unless a fault causes the error, the next attempt may succeed. */
 export function ofRefusal(server: ProcessId, error: string, retryAt: SimTime | null, at: Present): Finding {
   const says: CauseStatement = ['cause.refused', server, error];
   const lasting = ofFaults([server], at, (effect) => {

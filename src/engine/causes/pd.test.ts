@@ -5,7 +5,7 @@ import { ofEtcd, ofEtcdItself, ofPd, ofPdItself, ofPdTime, ofReachingEtcd } from
 import type { Present } from './present.ts';
 import { amend, brief, NO_CHANGEFEED, scriptsOn, THREE_PDS, tinyScenario } from './testing.ts';
 
-/** `pd-1` has saved a window that reaches this far beyond the present. */
+/** Makes the saved timestamp window of `pd-1` reach `leftMs` beyond the present. */
 function withWindow(leftMs: number, at: Present): Present {
   const nowMs = (at.world.now + at.world.wallOffsetUs(at.world.process('pd-1'))) / MS;
   amend(pdOf(at.world, 'pd-1'), 'status', { savedMs: nowMs + leftMs });

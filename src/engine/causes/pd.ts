@@ -9,7 +9,7 @@ import type { Group, Leadership } from './group.ts';
 import { between, ofClock, ofDisk, ofProcess } from './obstacles.ts';
 import type { Present } from './present.ts';
 
-/** What keeps `asker` from an answer of PD. `member` is the one that it talks to. */
+/** Returns what keeps `asker` from getting an answer from PD. `member` is the PD member that it talks to. */
 export function ofPd(asker: ProcessId, member: ProcessId, at: Present): Found {
   const found = at.once(`pd ${asker} ${member}`, () => {
     if (at.world.process(member).cluster !== 'upstream')
@@ -28,7 +28,7 @@ export function ofPd(asker: ProcessId, member: ProcessId, at: Present): Found {
   return via(['via.pd'], found);
 }
 
-/** What keeps the timestamps of the upstream PD from following the time, although it answers. */
+/** Returns what keeps the upstream PD's timestamps from following the time, although PD answers. */
 export function ofPdTime(at: Present): Found {
   const { leader } = pdLeadership(at);
   return leader === null
@@ -36,7 +36,7 @@ export function ofPdTime(at: Present): Found {
     : at.once('pd time hindered', () => via(['via.pd'], heaviest(ofClock(leader, at), ofWindow(leader, at))));
 }
 
-/** What keeps `asker` from writing to etcd through one of its members. */
+/** Returns what keeps `asker` from writing to etcd through `member`. */
 export function ofEtcd(asker: ProcessId, member: ProcessId, at: Present): Found {
   const own = ofEtcdItself(at);
   const { leader } = etcdLeadership(at);
@@ -45,7 +45,7 @@ export function ofEtcd(asker: ProcessId, member: ProcessId, at: Present): Found 
   return heaviest(own, ofReachingEtcd(asker, at), endedBy('timeout', through));
 }
 
-/** What keeps `asker` from every member that works. */
+/** Returns what keeps `asker` from reaching any working member of etcd. */
 export function ofReachingEtcd(asker: ProcessId, at: Present): Found {
   const { leader } = etcdLeadership(at);
   if (leader === null) return null;
@@ -62,7 +62,7 @@ export function ofEtcdItself(at: Present): Found {
   return group.voters.length > 1 ? via(['via.pd-majority'], lost) : lost;
 }
 
-/** What keeps PD from serving anybody. */
+/** Returns what keeps PD from serving any client. */
 export function ofPdItself(at: Present): Found {
   return via(['via.pd'], pdLeadership(at).lost);
 }
@@ -93,13 +93,13 @@ function electing(lost: Found): Found {
   return heaviest(endedBy('pd-election', lost), finding(['cause.no-pd-leader'], [], { end: 'pd-election' }));
 }
 
-/** PD's leader holds a lease in etcd. */
+/** Returns what keeps a PD member from holding the leader's lease in etcd. */
 function ofLease(member: ProcessId, at: Present): Found {
   if (!usesEtcd(at)) return null;
   return at.world.hasProcess(ETCD) ? between(member, ETCD, at) : ofQuorum(etcdGroup(at), member, at);
 }
 
-/** PD's time stands still once it has used up the window that it has saved. */
+/** Returns what keeps PD from saving a new timestamp window. PD's time stops once the saved window is used up. */
 function ofWindow(member: ProcessId, at: Present): Found {
   if (!hasUsedWindow(member, at)) return null;
   if (!usesEtcd(at)) return ofDisk(member, at);
@@ -115,7 +115,7 @@ function hasUsedWindow(member: ProcessId, { world }: Present): boolean {
   );
 }
 
-/** A single PD beside a separate etcd keeps its state on its own disk. */
+/** True if PD saves its state in etcd. A single PD beside a separate etcd uses its own disk instead. */
 function usesEtcd({ run, world }: Present): boolean {
   return run.scenario.cluster.etcd === null || pdMembers(world).length > 1;
 }

@@ -7,10 +7,10 @@ import type { Run } from '../run/run.ts';
 import { lagUs, pdTimeUs } from '../run/watch.ts';
 import { regionsOf } from '../servers/regions.ts';
 
-/** A run at one moment. Many waits lead to the same Region or link, so each is looked up once. */
+/** A run at one moment, with a cache for the search for causes. Many waits lead to the same Region or link, so each is looked up once. */
 export class Present {
   readonly world: World;
-  /** Some process is stopped, or some fault is active. Otherwise only what is late needs a look. */
+  /** True if a process is stopped or a fault is active. Otherwise only what is late needs to be examined. */
   readonly isDisturbed: boolean;
   private readonly tables = new Map<ClusterName, RegionTable<{ readonly region: Region }>>();
   private readonly known = new Map<string, unknown>();
@@ -21,7 +21,7 @@ export class Present {
       run.conductor.faults.length > 0 || [...run.world.allProcesses()].some(({ health }) => health !== 'up');
   }
 
-  /** As the replicas with the newest epochs have them, whatever PD has heard. */
+  /** Returns a cluster's Regions according to the replicas with the newest epochs, whatever PD has heard. */
   regions(cluster: ClusterName): RegionTable<{ readonly region: Region }> {
     let table = this.tables.get(cluster);
     if (table !== undefined) return table;
@@ -37,7 +37,7 @@ export class Present {
     return this.known.get(key) as T;
   }
 
-  /** How far a timestamp is behind PD's clock; `otherwise` where that clock cannot tell. */
+  /** How far a timestamp is behind PD's clock; `otherwise` if that clock cannot tell. */
   ageUs(ts: Ts, otherwise = 0): number {
     const us = lagUs(
       this.once('pd time', () => pdTimeUs(this.world)),

@@ -21,7 +21,7 @@ const after = scriptsOn(tinyScenario(NO_CHANGEFEED), S);
 
 const storeOf = (at: Present, id: string) => storeActor(at.world.process(id));
 
-/** The replicas of this store have these waits. */
+/** Makes the replicas of `store` report these waits. */
 function waiting(store: string, waits: Partial<ReplicaWaits>, at: Present): Present {
   amend(storeOf(at, store), 'waits', waits);
   return at;
@@ -67,7 +67,7 @@ describe('the leadership of a Region', () => {
     ]);
   });
 
-  /** This replica takes itself for the leader, in a term that differs by `terms` from the real leader's. */
+  /** Makes the replica on `store` consider itself leader, in a term that differs by `terms` from the real leader's. */
   function withRival(store: string, terms: number, at = after()): Present {
     const { raft } = must(storeOf(at, 'store-1').replica(1), 'leader');
     amend(storeOf(at, store), 'replica', {

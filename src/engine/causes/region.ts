@@ -13,7 +13,7 @@ import { between, ofDisk, ofWorker } from './obstacles.ts';
 import { ofPd } from './pd.ts';
 import type { Present } from './present.ts';
 
-/** A Region's leader, or else why it has none. */
+/** Returns a Region's leader, or else why it has none. */
 export function regionLeadership(region: Region, at: Present): Leadership {
   return at.once(`region ${region.id}`, () => {
     const leadership = leadershipOf(groupOf(region, at), at);
@@ -31,7 +31,10 @@ export function regionLeadership(region: Region, at: Present): Leadership {
   });
 }
 
-/** `asker` needs the Region's leader, and has turned to `store`, or to none. `atLeader` says what hinders the work there. */
+/**
+ * Returns what delays a request that needs the Region's leader. `asker` has sent it to `store`, or to no store if null. `atLeader` returns
+ * what hinders the work at the leader.
+ */
 export function ofRequest(
   asker: ProcessId,
   store: ProcessId | null,
@@ -57,7 +60,7 @@ export function ofRequest(
   );
 }
 
-/** What keeps a leader from stamping, committing and applying a write. */
+/** Returns what keeps a leader from timestamping, committing and applying a write. */
 export function ofWriting(leader: ProcessId, region: Region, at: Present): Found {
   const { id } = region;
   const waits = waitsAt(leader, id, at);
@@ -84,7 +87,7 @@ export function ofApplying(store: ProcessId, region: RegionId, at: Present): Fou
   );
 }
 
-/** A replica that has not applied a split, a merge or a change of peers speaks of a Region that the others have left behind. */
+/** If a store's replica has an outdated epoch, returns what keeps it from applying the split, merge or peer change that it lacks. */
 export function ofOutdated(store: ProcessId | null, id: RegionId, at: Present): Found {
   if (store === null) return null;
   const process = at.world.process(store);
@@ -95,7 +98,7 @@ export function ofOutdated(store: ProcessId | null, id: RegionId, at: Present): 
     : ofApplying(store, id, at);
 }
 
-/** A merge goes on only where both Regions apply their logs. */
+/** Returns what delays a Region's merge, which proceeds only while both Regions apply their logs. */
 export function ofMerge(store: ProcessId, region: RegionId, at: Present): Found {
   const otherId = waitsAt(store, region, at)?.mergesWith ?? 0;
   if (otherId === 0) return null;
@@ -107,7 +110,7 @@ export function ofMerge(store: ProcessId, region: RegionId, at: Present): Found 
   );
 }
 
-/** What keeps a leader from having its leadership confirmed. */
+/** Returns what keeps a leader from having its leadership confirmed. */
 export function ofConfirming(leader: ProcessId, region: Region, at: Present): Found {
   const worker = (voter: ProcessId) =>
     voter === leader
@@ -123,7 +126,7 @@ export function waitsAt(store: ProcessId, region: RegionId, { world }: Present):
   return storeActor(world.process(store)).waits(region, world.now);
 }
 
-/** PD takes the leaders off a store whose disk is sick, if it has that scheduler. */
+/** Records that an eviction will end the obstacle, if it is on a store with a stalled disk and PD has the evict-slow-store scheduler. */
 export function evictable(found: Found, at: Present): Found {
   const [store = ''] = found?.who ?? [];
   if (found === null || at.world.process(store).cluster !== 'upstream' || !isStop(ofDisk(store, at)))

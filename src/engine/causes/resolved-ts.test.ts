@@ -15,7 +15,7 @@ const after = scriptsOn(tinyScenario());
 
 type Waits = Partial<NonNullable<ReturnType<ReturnType<typeof storeActor>['resolverWaits']>>>;
 
-/** The resolver of store 1 has these waits. */
+/** Makes the resolver of store 1 report these waits. */
 function waiting(waits: Waits, at = after()): Present {
   amend(storeActor(at.world.process('store-1')), 'resolverWaits', waits);
   return at;

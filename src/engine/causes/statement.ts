@@ -8,7 +8,7 @@ import { between, ofProcess } from './obstacles.ts';
 import type { Present } from './present.ts';
 import { ofView } from './view.ts';
 
-/** What holds the SQL statement that a front end runs, and so those queued behind it: storage, meta or a view. */
+/** Returns what blocks the SQL statement that a front end runs, and so those queued behind it: the storage, the meta node or a view. */
 export function ofStatement(process: ProcessId, at: Present): Found {
   const { scenario, watch } = at.run;
   const cluster = clustersOf(scenario, at.world).find(({ spec }) => frontendOf(spec.id) === process);

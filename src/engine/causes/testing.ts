@@ -12,17 +12,17 @@ import type { Run } from '../run/run.ts';
 import { startRun } from '../run/start.ts';
 import { Present } from './present.ts';
 
-/** A small cluster on production timers, which simulates about 250 events a second while it is idle. Tests only. */
+/** Test helpers around a small cluster on production timers, which simulates about 250 events a second while idle. */
 
-/** By then the cluster has started up. */
+/** A time by which the test cluster has started up. */
 export const SETTLED_AT = 12 * US_PER_S;
 
 export const NO_CHANGEFEED = { captures: [], changefeeds: [] };
 export const THREE_PDS = { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] }, etcd: null };
 
 /**
- * Store 1 leads Region 1, with the keys below `n`, and store 2 leads Region 2. Changefeed `cf` has a span for each: the first on
- * its owner `capture-a`, the second on `capture-b`. Store n is in `az-n`, `capture-b` in `az-2`, and all else in `az-1`.
+ * A small test scenario. Store 1 leads Region 1, with the keys below `n`, and store 2 leads Region 2. Changefeed `cf` has a span for each:
+ * the first on its owner `capture-a`, the second on `capture-b`. Store n is in `az-n`, `capture-b` in `az-2`, and all else in `az-1`.
  */
 export function tinyScenario(cluster: object = {}, more: object = {}): ScenarioDoc {
   const parsed = parseScenario({
@@ -42,7 +42,7 @@ export function tinyScenario(cluster: object = {}, more: object = {}): ScenarioD
   return parsed.value;
 }
 
-/** An action as for `--do`. A fault needs only its kind and its parameters, and gets the id `f`, followed by its time in µs. */
+/** Parses an action written as for `--do`. A fault needs only its kind and parameters, and gets the id `f` followed by its time in µs. */
 export function commandAt(at: number, line: string): ScenarioCommand {
   const isFault = /^\w+-/.test(line);
   const parsed = parseTimed(`at=${at}us ${isFault ? `fault id=f${at} fault=` : ''}${line}`);
@@ -50,10 +50,10 @@ export function commandAt(at: number, line: string): ScenarioCommand {
   return { at, ...parsed.value.action };
 }
 
-/** Actions, which come a millisecond apart, and times in µs that pass between them. */
+/** A test script: strings are actions, each a millisecond after the previous item, and numbers are pauses in µs. */
 export type Script = readonly (string | number)[];
 
-/** Plays a scenario to `from` once. Each call of the result plays a script on a copy from there, and returns its last moment. */
+/** Plays a scenario to `from` once. Each call of the returned function plays a script on a copy from there, and returns the last moment. */
 export function scriptsOn(scenario: ScenarioDoc, from = SETTLED_AT): (...script: Script) => Present {
   let settled: Run | null = null;
   return (...script) => {
@@ -76,7 +76,7 @@ export function scriptsOn(scenario: ScenarioDoc, from = SETTLED_AT): (...script:
   };
 }
 
-/** An engine with history, played on to `until`. */
+/** Creates an engine with history, and advances it to `until`. */
 export function coreAt(scenario: ScenarioDoc, until: number): EngineCore {
   const built = createCore(scenario, { history: true });
   if (!built.ok) throw new Error(built.error);
@@ -88,7 +88,7 @@ export function regionOf(at: Present, id: RegionId): Region {
   return must(at.regions('upstream').byId(id), `Region ${id}`).region;
 }
 
-/** Changes some fields in what a method of one object returns, such as the list of what a server awaits. */
+/** Stubs a method of one object so that some fields of its result are overridden, such as the list of what a server awaits. */
 export function amend<K extends string, R extends object | null>(
   object: Record<K, (...args: never[]) => R>,
   method: K,
@@ -98,7 +98,7 @@ export function amend<K extends string, R extends object | null>(
   object[method] = (...args) => ({ ...original(...args), ...changes });
 }
 
-/** A cause in one line, such as `leader 1 > down store-1 (election)`: its chain, its root, and what ends it. */
+/** Formats a cause in one line, such as `leader 1 > down store-1 (election)`: its chain, its root, and what ends it. */
 export function brief(found: Pick<Cause, 'chain' | 'says' | 'end'> | null): string | null {
   if (found === null) return null;
   const path = [...found.chain, found.says].map((each) => each.flat(3).join(' ')).join(' > ');

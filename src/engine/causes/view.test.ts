@@ -7,7 +7,7 @@ import { viewCause } from './view.ts';
 
 const after = scriptsOn(tinyScenario(), S);
 
-/** The causes of a view need only processes, so those of the small cluster stand in for a streaming cluster's. */
+/** Builds a view's position. Its causes need only processes, so the small cluster's stand in for a streaming cluster's. */
 function viewHeldBy(last: ViewHeld | null, more: Partial<ViewPosition> = {}): ViewPosition {
   const view: Partial<ViewPosition> = {
     path: 'mv/v',

@@ -12,7 +12,10 @@ import type { Found } from './finding.ts';
 import { between, ofDisk, ofLink, ofProcess } from './obstacles.ts';
 import type { Present } from './present.ts';
 
-/** Why a view is late; null if it is not. `engine/streaming/` follows its barriers from view to view, and this goes on from the last link. */
+/**
+ * Returns why a materialized view is late; null if it is not. `engine/streaming/` follows the barriers from view to view, and this function
+ * continues from the last link of that chain.
+ */
 export function viewCause(view: ViewPosition, at: Present): Cause | null {
   const chain = view.heldBy();
   const last = chain.at(-1);
@@ -24,12 +27,15 @@ export function viewCause(view: ViewPosition, at: Present): Cause | null {
   return { ...cause, chain: [...links, ...cause.chain] };
 }
 
-/** What keeps a view from its next commit, also before it is late. */
+/** Returns what delays a materialized view's next commit, even if the view is not late yet. */
 export function ofView(view: ViewPosition, at: Present): Found {
   return untilMoved(ofLastLink(view.heldBy().at(-1) ?? ['late.next'], view, at), view, at);
 }
 
-/** Meta drops a node that it does not hear, and moves its views if it can reach another. */
+/**
+ * If the obstacle is a compute node that meta cannot hear, records that a timeout will end it: meta drops the node, and moves its views if
+ * it can reach another.
+ */
 function untilMoved(found: Found, { servers: { meta }, nodes, expiries }: ViewPosition, at: Present): Found {
   const silent = found?.who.find(
     (id) => nodes.includes(id) && isStop(ofProcess(id, at) ?? ofLink(id, meta, at)),
@@ -41,7 +47,7 @@ function untilMoved(found: Found, { servers: { meta }, nodes, expiries }: ViewPo
   return hasHeir ? endedBy('timeout', found, members.get(silent) ?? null) : found;
 }
 
-/** Nothing will reach the view until somebody changes it or its changefeed. */
+/** The cause for a view that will get no more data until an operator changes the view or its changefeed. */
 export function stoppedViewCause(reason: DeliveryReason, since: SimTime): Cause {
   return causeOf(finding(['cause.view-stopped', reason], [], { end: 'change' }), since);
 }
@@ -82,7 +88,10 @@ function ofLastLink(last: ViewHeld, view: ViewPosition, at: Present): Found {
   }
 }
 
-/** A barrier goes from meta through the nodes of the view's graph to storage, and its commit to the frontend. */
+/**
+ * Returns what delays a view's barrier, which goes from meta through the nodes of the view's graph to storage; its commit then goes to the
+ * frontend.
+ */
 function ofPath({ servers: { meta, frontend, storage }, channels }: ViewPosition, at: Present): Found {
   const links = channels().flatMap(([from, to]) => [
     between(meta, to, at),
@@ -92,7 +101,7 @@ function ofPath({ servers: { meta, frontend, storage }, channels }: ViewPosition
   return heaviest(...links, ofDisk(meta, at), between(meta, frontend, at));
 }
 
-/** Watermarks go from the changefeed's owner through the broker to the nodes that read its topic. */
+/** Returns what delays a view's watermarks, which go from the changefeed's owner through the broker to the nodes that read the topic. */
 function ofSource(view: ViewPosition, at: Present): Found {
   const {
     changefeed,

@@ -17,22 +17,22 @@ import { startRun } from '../run/start.ts';
 import { undoSqlOf } from '../recovery/index.ts';
 import { Prospects } from './prospects.ts';
 
-/** A computation that gives way now and then, so that a page can do other things meanwhile. */
+/** A computation that yields now and then, so that the page can do other work in between. */
 export type Sliced<T> = Generator<void, T>;
 
-/** A run with all that was found of it. */
+/** A run together with its analysis. */
 interface Judged {
   readonly run: Run;
   readonly analysis: Analysis;
 }
 
-/** So much of a run is looked at, and so long a way may take. */
+/** The longest part of a run that a drill surveys, and the longest that a rehearsed recovery may take. */
 const SPAN_US = 120 * US_PER_S;
 const COPIES = 20;
 const MISSING_MAX = 200;
 
 /**
- * Plays a document without its disaster, and lets one happen on copies:
+ * A disaster recovery drill. Plays a document without its disaster, and lets a disaster happen on copies of the run:
  *
  *     0 ──────┬──────┬──────┬──────▶   a prospect with each sample
  *             └─ copy ──▶ disaster ──▶ recover, as soon as nobody else writes ──▶ first commit      a rehearsal
@@ -41,7 +41,7 @@ export class Drill {
   private readonly prospects: Prospect[] = [];
   private readonly watermarks: Prospects;
   private readonly copies: Judged[];
-  /** Where the last rehearsal began: the next one is mostly another way at the same moment. */
+  /** The copy from which the last rehearsal began. The next rehearsal usually tries another recovery method at the same moment. */
   private last: Judged;
   private readonly untilUs: SimTime;
 
@@ -56,7 +56,10 @@ export class Drill {
     this.copies = [this.last];
   }
 
-  /** `checks`: ids of those that judge; all when absent. It needs the parts of its document, and those of `recover`. */
+  /**
+   * Creates a drill. `checks` has the ids of the checks to run; all by default. The parts that the document and `recover` need must be
+   * loaded.
+   */
   static of(scenario: ScenarioDoc, checks?: readonly string[]): Result<Drill> {
     const calm = {
       ...scenario,
@@ -72,7 +75,7 @@ export class Drill {
       : started;
   }
 
-  /** Of each sample, until the run has drained. */
+  /** Plays the run until it drains, and returns what a disaster would cost at each sample. */
   *survey(): Sliced<readonly Prospect[]> {
     const { run, analysis } = this.calm;
     while (run.world.now < this.untilUs && !run.watch.rest.drained) {
@@ -130,7 +133,7 @@ export class Drill {
   }
 }
 
-/** Without giving way. */
+/** Runs a sliced computation to its end without pausing. */
 export function atOnce<T>(work: Sliced<T>): T {
   for (;;) {
     const step = work.next();
@@ -162,7 +165,7 @@ function copyOf({ run, analysis }: Judged): Judged {
   return judged(run.clone(), analysis.clone());
 }
 
-/** As a command of this moment, so that the commands of the copy replay it. */
+/** Performs `action` as a command at the current time, so that the copy's commands can replay it. Returns the refusal, or null. */
 function act(run: Run, action: Action): RefusalStatement | null {
   const { scenario, world, conductor } = run;
   const reason = impossible(action, conductor.situation(scenario, world));

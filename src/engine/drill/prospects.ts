@@ -9,17 +9,17 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { AckedWrites } from '../recovery/index.ts';
 import { changefeedWithPoints, changefeedWithRedo, dataLossOf } from '../recovery/index.ts';
 
-/** Follows how far the changes of one changefeed have come. */
+/** Tracks one changefeed's watermarks, to estimate what each recovery method would lose in a disaster. */
 export class Prospects {
   private readonly spans = new Map<string, Ts>();
   private readonly marks = { flushed: TS_ZERO, durable: TS_ZERO, checkpoint: TS_ZERO, syncpoint: TS_ZERO };
   private secondaryTs = TS_ZERO;
   private collected = TS_ZERO;
-  /** Commit ts of the schema changes that are downstream. */
+  /** The commit timestamps of the schema changes that were applied downstream. */
   private readonly jobs = new Set<Ts>();
   private readonly pointsOf: ChangefeedId | undefined;
   private readonly logOf: ChangefeedId | undefined;
-  /** The one with a redo log or with syncpoints, else the first that fills the second cluster. */
+  /** The tracked changefeed: the one with a redo log or syncpoints, or else the first that writes to the downstream cluster. */
   private followed: ChangefeedId | undefined;
   private readonly elsewhere = new Set<ChangefeedId>();
 
@@ -43,7 +43,7 @@ export class Prospects {
         if (event.changefeed !== this.followed) return;
         marks.checkpoint = event.checkpoint;
         if (this.logOf !== undefined) marks.flushed = maxTs(marks.flushed, event.resolved);
-        // Spans that were divided anew are heard of no more.
+        // Forget spans that were replaced by a new division, since they report no more.
         for (const [span, ts] of this.spans) if (ts < event.checkpoint) this.spans.delete(span);
         return;
       case 'redo.durable':
@@ -52,7 +52,7 @@ export class Prospects {
         marks.flushed = maxTs(marks.flushed, event.resolved);
         return;
       case 'changefeed.state-changed':
-        // Its redo log is deleted with it.
+        // Removing a changefeed deletes its redo log.
         if (event.state === 'removed' && event.changefeed === this.logOf) marks.durable = TS_ZERO;
         return;
       case 'syncpoint.written':

@@ -6,7 +6,7 @@ import { Anyway } from './anyway.ts';
 
 const ELECTED = { kind: 'raft.role-changed', role: 'leader', region: 2, store: 1 } as const;
 
-/** Whether `event` is expected at a moment, if `other` happens at 5 s and at 20 s without the commands. */
+/** Whether `event` at `at` counts as happening anyway, if `other` happens at 5 s and at 20 s without the commands. */
 function happensAnyway(other: PartialEvent, event: PartialEvent, at = 5 * S): boolean {
   const anyway = new Anyway();
   for (const when of [5 * S, 20 * S]) anyway.note(recordOf(when, other));

@@ -1,10 +1,13 @@
 import { US_PER_S } from '../../model/time.ts';
 import type { TraceEvent, TraceRecord } from '../../model/trace.ts';
 
-/** Two runs part after any action, so the same timeout falls a little sooner or later in each. */
+/**
+ * Events of two runs count as the same within this time. The runs diverge after any action, so the same timeout fires a little sooner or
+ * later in each.
+ */
 const APART_MAX_US = US_PER_S;
 
-/** The recoveries of the run without the commands. What happens there too is none of their doing. */
+/** The elections and other recoveries in the run without the commands. An event that happens there too was not caused by the commands. */
 export class Anyway {
   private readonly moments = new Map<string, number[]>();
 
@@ -20,7 +23,10 @@ export class Anyway {
   }
 }
 
-/** Who wins an election is chance, so it is no part of the key. */
+/**
+ * Returns the key by which a recovery event is matched between runs; null for other events. An election's winner is random, so it is not
+ * part of the key.
+ */
 function keyOf(event: TraceEvent): string | null {
   const key = (...parts: readonly (string | number | null)[]) => [event.kind, ...parts].join();
   switch (event.kind) {

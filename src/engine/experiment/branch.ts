@@ -6,14 +6,14 @@ import type { Run } from '../run/run.ts';
 import { ReadsMeter } from '../reads/index.ts';
 import { hasReaders } from '../../scenario/workloads/traits.ts';
 
-/** A copy of a run that goes its own way. Nobody judges it; only its journal and its figures are kept. */
+/** A copy of a run that continues independently. No checks run on it; only its journal and its metrics are kept. */
 export class Branch {
   readonly journal: Journal;
   private readonly reads: ReadsMeter | null;
-  /** Readers are measured only at samples. */
+  /** The readers' metrics at each sample; readers are measured only at samples. */
   private readonly readers: { readonly at: SimTime; readonly figures: readonly ReaderFigures[] }[] = [];
 
-  /** `journal` is the one of the run that was copied, and figures count from `from`. */
+  /** `journal` belongs to the run that was copied. Metrics are counted from the time `from`. */
   constructor(
     readonly run: Run,
     journal: Journal,
@@ -30,7 +30,7 @@ export class Branch {
     };
   }
 
-  /** Runs at most `itemsMax` items towards `until`; true once it is there, or has ended. */
+  /** Handles at most `itemsMax` items towards `until`. Returns true once the run is there, or has ended. */
   advance(until: SimTime, itemsMax: number): boolean {
     return this.run.advance(until, itemsMax) < itemsMax;
   }
@@ -40,7 +40,7 @@ export class Branch {
     if (this.reads !== null) this.readers.push({ at: this.run.world.now, figures: this.reads.sample() });
   }
 
-  /** Up to a moment that it has passed. */
+  /** Returns the metrics from the start of the branch up to `at`, a time that the branch has passed. */
   figuresAt(at: SimTime): Figures {
     const { run, from } = this;
     const readers = this.readers.findLast((sample) => sample.at <= at)?.figures;

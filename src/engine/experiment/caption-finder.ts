@@ -2,13 +2,13 @@ import type { CaptionTimes } from '../../model/experiment.ts';
 import type { SimTime } from '../../model/time.ts';
 import type { Run } from '../run/run.ts';
 
-/** Runs a copy ahead, to find when the captions that wait for an event will come. */
+/** Runs a copy ahead, to find when the captions that wait for an event will appear. */
 export class CaptionFinder {
   private run: Run | null = null;
 
   constructor(private readonly copyAt: (at: SimTime) => Run) {}
 
-  /** Runs at most `itemsMax` items towards `until`. A copy that a seek to `now` has left behind is replaced. */
+  /** Handles at most `itemsMax` items towards `until`. If a seek to `now` has overtaken the copy, a new copy is made. */
   advance(now: SimTime, until: SimTime, itemsMax: number): CaptionTimes {
     if (this.run === null || timesOf(this.run).reached < now - 1) this.run = this.copyAt(now);
     const { reached } = timesOf(this.run);
@@ -19,6 +19,6 @@ export class CaptionFinder {
 
 function timesOf({ scenario, state, world, watch: { beats } }: Run): CaptionTimes {
   const at = beats.moments(scenario.beats);
-  // Further items may be due at the present moment.
+  // More items may be due at the current time, so only the moment before counts as reached.
   return { at, reached: state === 'running' && at.includes(null) ? world.now - 1 : Infinity };
 }

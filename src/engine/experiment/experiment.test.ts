@@ -11,7 +11,7 @@ const LOADED = tinyScenario(NO_CHANGEFEED, {
   workload: [{ kind: 'mixed', id: 'w', threads: 1, keys: 26, readPercent: 0, thinkUs: '100ms' }],
 });
 
-/** Of the commands from `AT` on. A line comes at that moment. */
+/** Opens an experiment on the commands from `AT` on. A command given as a string runs at `AT`. */
 function opened(scenario: ScenarioDoc, script: readonly (string | ScenarioCommand)[], horizonUs = 2 * S) {
   const commands = script.map((each) => (typeof each === 'string' ? commandAt(AT, each) : each));
   const engine = coreAt({ ...scenario, commands }, AT);

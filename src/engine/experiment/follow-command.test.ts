@@ -14,7 +14,7 @@ describe('a put of the key k at 10 µs', () => {
   const ACKED = { kind: 'client.acked', request: 7 } as const;
   const CHECKPOINT = { kind: 'changefeed.checkpoint', changefeed: 'cf', checkpoint: TS } as const;
 
-  /** After events at `from`, and at each microsecond after it. */
+  /** Returns the followed write after `events`, which happen a microsecond apart, starting at `from`. */
   function followed(events: readonly PartialEvent[], changefeeds = ['cf'], from = 10) {
     const run = { world: { now: 99 }, conductor: { askedAt: new Map(changefeeds.map((id) => [id, 0])) } };
     const watcher = new CommandWatcher(stub<Run>(run), { at: 10, op: 'put', key: 'k' });

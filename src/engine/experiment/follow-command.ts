@@ -5,17 +5,17 @@ import type { Run } from '../run/run.ts';
 import { CLIENT } from '../servers/clients.ts';
 import { firstChangefeedOf, WriteSteps } from './write-steps.ts';
 
-/** A write may wait for a restart that never comes. */
+/** The longest that a write is followed, since it may wait for a restart that never comes. */
 const FOLLOWED_US = 120 * US_PER_S;
 
-/** Follows the write of a `put` or `delete` command through whatever happens to it, in the records that it is given. */
+/** Follows the write of a `put` or `delete` command through all its attempts, in the trace records passed to `note`. */
 export class CommandWatcher {
   private request: number | null = null;
   private readonly attempts: WriteSteps[] = [];
   private failedAt: SimTime | null = null;
   protected endedAt: SimTime | null = null;
 
-  /** `run` stands before the command. */
+  /** `run` must be at a time before the command. */
   constructor(
     protected readonly run: Run,
     protected readonly write: OwnWrite['write'],
@@ -53,14 +53,14 @@ export class CommandWatcher {
   }
 }
 
-/** Runs a copy ahead to follow the write. */
+/** Runs a copy ahead to follow the write of a `put` or `delete` command. */
 export class CommandFollower extends CommandWatcher {
   constructor(run: Run, write: OwnWrite['write']) {
     super(run, write);
     run.listener = (record) => this.note(record);
   }
 
-  /** Runs at most `itemsMax` items towards `until`; true once it is there, or has nothing more to find out. */
+  /** Handles at most `itemsMax` items towards `until`. Returns true once the copy is there, or the write has ended. */
   advance(until: SimTime, itemsMax: number): boolean {
     const { run } = this;
     if (this.endedAt !== null || run.world.now >= until) return true;

@@ -7,7 +7,7 @@ import type { Run } from '../run/run.ts';
 import { Branch } from './branch.ts';
 import { firstChangefeedOf, WriteSteps } from './write-steps.ts';
 
-/** A write that is not under the checkpoint by then is no example of the usual way. */
+/** The longest that a write is followed. One that the checkpoint has not passed by then is not a typical example. */
 const FOLLOWED_US = 4_000_000;
 
 /** Runs a copy ahead, and follows the first put that is requested after `from` and reaches a Region. */
@@ -27,7 +27,7 @@ export class WriteFollower {
     this.branch = new Branch(run, journal, from, (record) => this.note(record));
   }
 
-  /** Runs at most `itemsMax` items; true once there is nothing more to find out. */
+  /** Handles at most `itemsMax` items. Returns true once the write is checkpointed, or has been followed for long enough. */
   advance(itemsMax: number): boolean {
     return (
       (this.steps?.found.checkpointedAt ?? null) !== null ||
@@ -35,7 +35,7 @@ export class WriteFollower {
     );
   }
 
-  /** Null if no put came. */
+  /** The write that was followed, with its steps; null if no put reached the Region. */
   get followed(): FollowedWrite | null {
     const writes = this.branch.journal.writes.between(this.from, Infinity);
     const write = writes.find(({ request }) => request === this.request);

@@ -4,11 +4,11 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { withTimers } from '../../scenario/document/with-timers.ts';
 import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
 
-/** The small questions that a copy of the run answers by running ahead. */
+/** Tests of the small queries that a copy of the run answers by running ahead. */
 
 const IDLE = tinyScenario(NO_CHANGEFEED);
 
-/** Its lines come at 100 ms, 200 ms and so on. */
+/** Returns the scenario with `lines` as commands at 100 ms, 200 ms and so on. */
 function scripted(scenario: ScenarioDoc, ...lines: string[]): ScenarioDoc {
   return { ...scenario, commands: lines.map((line, i) => commandAt((i + 1) * 100 * MS, line)) };
 }

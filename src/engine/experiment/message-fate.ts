@@ -12,13 +12,16 @@ import { storeActor, storeProcess } from '../servers/stores.ts';
 
 type Ending = NonNullable<MessageFate['end']>['how'];
 
-/** Watches the Raft traffic after one message was dropped or delayed, until something has made up for it. */
+/** Watches the Raft traffic after one message was dropped or delayed, until it arrives or later messages make up for it. */
 export class FateWatcher {
   fate: MessageFate;
-  /** A further round of an election has begun. */
+  /** True once the candidate has begun another round of its election. */
   private isRepeated = false;
 
-  /** Null unless that message is in flight, and is Raft's. Of a batch, the part that matters most is watched. */
+  /**
+   * Creates a watcher; null unless message `seq` is a Raft batch in flight. Within the batch it watches a vote, else an append with
+   * entries, else the first message.
+   */
   static of(seq: number, world: World): FateWatcher | null {
     const flight = world.flight(seq);
     const items = (flight && raftBatchOf(flight.message)?.items) ?? [];
@@ -96,7 +99,7 @@ function replacing(lost: RaftMessage, later: RaftMessage, hasSameSender: boolean
     return later.type === 'MsgSnap' || later.entries.some(({ index }) => index === first.index)
       ? 'resent'
       : null;
-  // An append without entries only tells the commit index, as a heartbeat does.
+  // An append without entries carries only the commit index, as a heartbeat does.
   const isFromLeader = ({ type }: RaftMessage) => ['MsgApp', 'MsgBroadcast', 'MsgHeartbeat'].includes(type);
   return hasSameSender && (later.type === lost.type || (isFromLeader(lost) && isFromLeader(later)))
     ? 'superseded'

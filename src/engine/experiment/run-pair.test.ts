@@ -8,7 +8,7 @@ import { RunPair } from './run-pair.ts';
 
 const AT = 500 * MS;
 
-/** A pair with and without the first of the commands, which comes at `AT`. A put at 200 ms is the only write before them. */
+/** Builds a pair of runs with and without the first of the commands, which comes at `AT`. A put at 200 ms is the only write before them. */
 function pairOf(...commands: ScenarioCommand[]) {
   const earlier = [commandAt(100 * MS, 'get key=a'), commandAt(200 * MS, 'put key=a value=v')];
   const { run } = scriptsOn({ ...tinyScenario(NO_CHANGEFEED), commands: [...earlier, ...commands] }, 0)();

@@ -12,7 +12,7 @@ import { Branch } from './branch.ts';
 import { twinsOf } from './twins.ts';
 import type { TestWrites } from './twins.ts';
 
-/** The usual latency is the median over this long. */
+/** The normal write latency is the median over this long before the commands. */
 const USUAL_OVER_US = 3 * US_PER_S;
 
 /** Two copies of a run that advance in step, one with some commands and one without. */
@@ -22,7 +22,7 @@ export class RunPair {
   reached: SimTime;
   private readonly tests: TestWrites;
 
-  /** `run` stands just before `from`, the moment of the first of the commands. These are given by their places in its document. */
+  /** `run` must be just before `from`, the time of the first command. `commands` are indexes into the commands of its document. */
   constructor(
     run: Run,
     journal: Journal,
@@ -40,7 +40,7 @@ export class RunPair {
         : journal.window(run, Math.max(0, from - USUAL_OVER_US), from - 1).figures.writeP50Ms;
     this.tests = { keys, medianUs: medianMs === null ? null : medianMs * US_PER_MS };
     const ghost = run.clone();
-    // Without the commands it may drain sooner, and must still go on.
+    // The copy without the commands may drain sooner, but must keep running.
     ghost.scenario = {
       ...scenario,
       stopWhenDrained: false,
@@ -55,7 +55,7 @@ export class RunPair {
     return this.with.run.state !== 'running';
   }
 
-  /** Runs at most `itemsMax` items in each copy towards `next`, and samples both there; true once that is done. */
+  /** Handles at most `itemsMax` items in each copy towards `next`, and samples both there. Returns true once that is done. */
   advance(next: SimTime, itemsMax: number): boolean {
     if (!this.with.advance(next, itemsMax)) return false;
     const goal = this.hasEnded ? this.with.run.world.now : next;
@@ -66,12 +66,13 @@ export class RunPair {
     return true;
   }
 
-  /** `ranges`: the keys of the Regions that the commands name. */
+  /** Compares the two runs up to `to`. `ranges` are the key ranges of the Regions that the commands name. */
   upTo(to: SimTime, ranges: readonly KeyRange[]): Pair {
     const figures = { with: this.with.figuresAt(to), without: this.without.figuresAt(to) };
     const writesOf = ({ journal }: Branch) =>
       ranges.length + this.tests.keys.length === 0 ? [] : journal.writes.between(this.from + 1, to);
-    // Any click may move traffic a little. Only under follower replication is that what the visitor asks about.
+    // Any action may shift cross-zone traffic a little. That is reported only under follower replication, where traffic is the user's
+    // question.
     const isNews = ({ figure }: Effect) =>
       figure !== 'crossZoneBytes' || this.with.run.scenario.config.replication.mode !== 'leader';
     const twins = twinsOf(writesOf(this.with), writesOf(this.without), ranges, this.tests);
@@ -88,7 +89,10 @@ export class RunPair {
   }
 }
 
-/** Under a light load, the delay of one test write raises the mean enough to suggest that all writes were slower. */
+/**
+ * Subtracts the test writes' delays from the mean latencies. Under a light load, one delayed test write would suggest that all writes were
+ * slower.
+ */
 function withoutDelays(figures: Figures, testWrites: readonly Twins[]): Figures {
   const { writes, waitedWrites, meanWriteMs, quickWriteMs } = figures;
   const delayMs = testWrites.reduce((sum, { withUs, withoutUs }) => sum + withUs - withoutUs, 0) / US_PER_MS;

@@ -15,19 +15,22 @@ import type { Run } from '../run/run.ts';
 
 /** The conditions under which an experiment may close. */
 
-/** A fault does its harm when a timeout or a lease runs out, and a view grows old only over several barriers. */
+/**
+ * The minimum length of an experiment with a fault, which does harm only when a timeout or lease expires, and (`VIEWS_US`) with views,
+ * which fall behind only over several barriers.
+ */
 const LASTING_US = 3_000_000;
 const VIEWS_US = 6_000_000;
-/** Two healthy lags differ by up to one step of the checkpoint. */
+/** Lags that differ by no more than this count as equal: two healthy lags differ by up to one step of the checkpoint. */
 const SAME_LAG_US = 250_000;
-/** A lag that has come down must stay down for this long. */
+/** A lag that has come down must stay down for this long to count as caught up. */
 const CONFIRMED_US = 300_000;
 
 type Compared = Pick<Figures, 'lags' | 'readers' | 'withoutServiceMs'>;
 
 /** Follows how far the run with the commands is behind the run without them. */
 export class CatchUp {
-  /** When its changefeeds were level again, after one had been behind; null while one is, or if none ever was. */
+  /** When the changefeeds caught up after one had been behind; null while one is behind, or if none ever was. */
   at: SimTime | null = null;
   private wasBehind = false;
 
@@ -46,14 +49,17 @@ export class CatchUp {
   }
 }
 
-/** The run without the commands is still worse off, but not yet by enough to tell. `isWaiting`: its writes wait. */
+/**
+ * True if the run without the commands is worse off, but not yet clearly enough to report. `isWaiting` is true if that run's writes are
+ * waiting.
+ */
 export function isReliefPending(
   { with: own, without, differences }: { with: Compared; without: Compared; differences: readonly Effect[] },
   isWaiting: boolean,
 ): boolean {
   const differs = (figure: Effect['figure'], subject: string | null) =>
     differences.some((each) => each.figure === figure && each.subject === subject);
-  // The further pairs elect sooner or later than this one, so a difference at the threshold would not come again.
+  // Later pairs of runs elect a leader sooner or later than this pair, so a difference near the threshold would not repeat.
   const isClear = differs('withoutService', null) && without.withoutServiceMs >= 2 * own.withoutServiceMs;
   if (isWaiting && !isClear) return true;
   if (without.readers?.some(({ id, gapUs }) => gapUs > 0 && !differs('readGap', id)) === true) return true;
@@ -63,7 +69,7 @@ export function isReliefPending(
   );
 }
 
-/** PD is lost until somebody acts, and stores stamp writes only for as long as their caches last. */
+/** True if PD is unavailable until an operator acts, so that stores can timestamp writes only while their caches last. */
 export function livesOnCachedTimestamps(run: Run): boolean {
   const { config, workload } = run.scenario;
   if (config.causalTs.generation === 'hlc' || !workload.some(writesRawKeys)) return false;
@@ -71,7 +77,7 @@ export function livesOnCachedTimestamps(run: Run): boolean {
   return lost !== null && isStop(lost) && needsAction(lost);
 }
 
-/** How long an experiment stays open at least. */
+/** The minimum time for which an experiment stays open. */
 export function observedUsOf(
   commands: readonly ScenarioCommand[],
   { cluster, config }: ScenarioDoc,
@@ -79,7 +85,7 @@ export function observedUsOf(
 ): number {
   const has = (...kinds: ActionKind[]) => commands.some((command) => kinds.includes(command.do));
   if (cluster.streaming !== undefined) return VIEWS_US;
-  // A new capture gets its share when the owner next balances.
+  // A new capture gets its share of spans only when the owner next balances.
   if (has('addCapture')) return Math.min(horizonUs, config.ticdc.balanceIntervalUs + OBSERVED_US);
   return has('fault', 'pause') ? LASTING_US : OBSERVED_US;
 }

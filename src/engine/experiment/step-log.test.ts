@@ -3,7 +3,7 @@ import { recordOf } from '../journal/testing.ts';
 import type { PartialEvent } from '../journal/testing.ts';
 import { StepLog } from './step-log.ts';
 
-/** Of commands at 10 and 20 µs, after these events at one moment. */
+/** Returns the step log of commands at 10 and 20 µs, after `events`, which all happen at `at`. */
 function logOf(events: readonly PartialEvent[], at = 10, hasChangefeeds = true): StepLog {
   const log = new StepLog([10, 20], ['test-of-1', 'test-of-2']);
   for (const event of events) log.note(recordOf(at, event), hasChangefeeds);

@@ -1,11 +1,11 @@
 import type { SimTime } from '../../model/time.ts';
 import type { TraceKind, TraceRecord } from '../../model/trace.ts';
 
-/** The steps of a protocol are among the first records of each kind, also where a thousand Regions elect at once. */
+/** The most records kept of each kind. A protocol's steps are among the first of their kind, even if a thousand Regions elect at once. */
 const RECORDS_PER_KIND = 120;
 const RECORDS_MAX = 2_000;
 
-/** What a narrator may want to call a step. */
+/** The kinds of record that the page may present as steps of a protocol. */
 const STEP_KINDS: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'backup.began',
   'backup.ended',
@@ -63,7 +63,7 @@ export class StepLog {
   private readonly counts = new Map<TraceKind, number>();
   /** PD's operators that the commands created, and that have not ended. */
   private readonly operators = new Set<number>();
-  /** The versions of the commands' schema changes that no changefeed is done with. */
+  /** The versions of the commands' schema changes that no changefeed has finished yet. */
   private readonly jobs = new Set<number>();
 
   constructor(
@@ -79,7 +79,7 @@ export class StepLog {
   note(record: TraceRecord, hasChangefeeds: boolean): void {
     const { event } = record;
     if (!STEP_KINDS.has(event.kind)) return;
-    // A test write's answer would be taken for that of the visitor's next request.
+    // Skip the answer to a test write, which would be mistaken for the answer to the user's next request.
     if (event.kind === 'client.answered' && this.testValues.some((value) => event.typed.includes(value)))
       return;
     this.trackWork(record, hasChangefeeds);

@@ -9,7 +9,7 @@ const RANGES = [range('a', 'c'), range('x', 'z')];
 const NO_TESTS = { keys: [], medianUs: null };
 const NONE = { retries: [], twins: [], testWrites: [] };
 
-/** It begins at 100 µs. */
+/** Builds a write that begins at 100 µs and takes `us`. */
 function write(key: string, us: number, more: Partial<WriteRow> = {}): WriteRow {
   return {
     request: 1,

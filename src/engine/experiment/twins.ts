@@ -6,16 +6,19 @@ import { rangeContains } from '../../model/region.ts';
 import { hasFailed } from '../../model/journal.ts';
 
 const TWINS_MAX = 400;
-/** A test write counts as slowed from this multiple of its twin's latency, and of the usual one. Jitter alone stays below it. */
+/**
+ * A test write counts as slowed from this multiple of both its latency in the other run and the median latency. Jitter alone stays below
+ * this.
+ */
 const SLOWED_FACTOR = 1.5;
 
 export interface TestWrites {
   readonly keys: readonly string[];
-  /** Of the writes before the commands; null without any. */
+  /** The median latency of the writes before the commands; null if there were none. */
   readonly medianUs: number | null;
 }
 
-/** Matches the writes to some ranges of keys in the run with the commands and in the other, by key and start. */
+/** Matches the writes to `ranges` between the runs with and without the commands, by key and start time. A matched pair is called twins. */
 export function twinsOf(
   writes: readonly WriteRow[],
   others: readonly WriteRow[],

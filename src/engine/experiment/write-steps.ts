@@ -8,7 +8,7 @@ type Steps = { -readonly [K in keyof WriteAttempt]: WriteAttempt[K] };
 
 export type ProposedEntry = Pick<EventOf<'raw.proposed'>, 'region' | 'index' | 'term'>;
 
-/** The terms must match, because another term's entry may take its place in the log. */
+/** True if a commit event covers `entry`. The terms must match, because an entry of another term may have replaced it in the log. */
 export function commitsEntry(
   { region, term, index }: EventOf<'raft.committed'>,
   entry: ProposedEntry,
@@ -16,7 +16,7 @@ export function commitsEntry(
   return region === entry.region && term === entry.term && index >= entry.index;
 }
 
-/** Finds in the trace when a stamped write was committed, answered, resolved, copied and checkpointed. */
+/** Finds in the trace when a timestamped write was committed, answered, resolved, copied downstream and checkpointed. */
 export class WriteSteps {
   readonly found: Steps;
   private readonly request: number;
@@ -61,7 +61,7 @@ export class WriteSteps {
       found.resolvedAt ??= at;
     if (!('changefeed' in event) || event.changefeed !== this.changefeed) return;
     if (event.kind === 'sink.wrote' && event.ts === found.ts && event.key === this.key) {
-      // After a merge, another Region has resolved it.
+      // After a merge, another Region has resolved the write, so no earlier event matched.
       found.resolvedAt ??= at;
       found.copiedAt ??= at;
     }

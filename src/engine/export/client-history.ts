@@ -25,7 +25,7 @@ interface Carrier {
 
 interface Open extends Carrier {
   operation: Operation;
-  /** The request that carries it: its own, or that of its batch. */
+  /** The id of the request that carries the operation: its own, or that of its batch. */
   readonly carrier: number;
   /** What a transaction has read and will write in its latest attempt. */
   steps?: Edn;
@@ -34,16 +34,16 @@ interface Open extends Carrier {
 const FUNCTIONS = { get: 'read', put: 'write', delete: 'write', cas: 'cas' } as const;
 
 /**
- * What clients asked and were answered, for checkers that know nothing of the servers. The trace names no thread, and has a
- * transaction only once it has its start ts. So at each record this also looks at what the clients have begun.
+ * Records the clients' requests and answers, for external checkers that know nothing of the servers. The trace names no thread, and shows a
+ * transaction only once it has a start ts, so at each record this class also reads what the clients have begun.
  */
 export class ClientHistory {
   private readonly operations: Operation[] = [];
   private readonly open = new Map<number, Open>();
-  /** The latest request of each thread, by client and by the thread's place there. */
+  /** The latest request of each thread, by client and by thread index. */
   private readonly threads = new Map<ProcessId, Map<number, number>>();
   private readonly carriers = new Map<number, Carrier>();
-  /** Of each client: the first request that has not been looked at. */
+  /** For each client, the id of the first request that has not been examined yet. */
   private readonly unseen = new Map<ProcessId, number>();
   private order = 0;
   private lastAt: SimTime = 0;
@@ -82,7 +82,7 @@ export class ClientHistory {
     }
   }
 
-  /** The history so far, as Jepsen writes it. */
+  /** Returns the history so far, in Jepsen's format. */
   lines(): string[] {
     return jepsen(this.operations, { order: this.order, at: this.lastAt });
   }
@@ -91,7 +91,10 @@ export class ClientHistory {
     return { order: this.order++, at: this.lastAt };
   }
 
-  /** What is found here began after the last record, so its invoke is in its exact place, and its time is never late. */
+  /**
+   * Records the requests that a client has begun since the last trace record. Each invoke is thus in its exact order, and its time is never
+   * late.
+   */
   private look(client: ClientActor): void {
     const from = this.unseen.get(client.process) ?? 0;
     if (from === client.comingRequest) return;
@@ -115,7 +118,7 @@ export class ClientHistory {
     const { slot, who } = must(this.carriers.get(carrier), 'the thread of a request');
     const { ttlS } = slot.spec as SingleSpec;
     const operation = { who, f: verb, value, ttlS, invoked: this.now(), ending: null };
-    // A checker would hold a stale read to the order of real time.
+    // Leave stale reads out, because a checker would require them to follow real-time order.
     if ((slot.spec as TxnSpec).isOfPast !== true) this.operations.push(operation);
     this.open.set(request, { slot, who, carrier, operation });
   }
@@ -133,14 +136,17 @@ export class ClientHistory {
     ]);
   }
 
-  /** A lost attempt may still be carried out, besides the next one. A compare-and-swap stays one operation: its answer says whether it swapped. */
+  /**
+   * Records a lost attempt as a separate operation, since it may still take effect besides the retry. A compare-and-swap stays one
+   * operation: its answer says whether it swapped.
+   */
   private onRetried({ request, error }: EventOf<'client.retried'>): void {
     if (!isUndetermined(error)) return;
     for (const open of this.open.values()) {
       const { operation: lost, slot } = open;
       if (open.carrier !== request || lost.f === 'read' || lost.f === 'txn' || lost.f === 'cas') continue;
       lost.ending = { type: 'info', error: errorOf(error), ...this.now() };
-      // Of a batch only one call was lost, and another may have written this key already.
+      // Only one call of a batch was lost, and another may have written this key already, so keep the original invoke.
       const invoked = 'items' in slot.spec ? lost.invoked : this.now();
       open.operation = { ...lost, invoked, ending: null };
       this.operations.push(open.operation);
@@ -158,7 +164,7 @@ export class ClientHistory {
     const spec = open.slot.spec as TxnSpec;
     const { values } = workOf(open.slot);
     const writes = mutationsOf(spec, values, request);
-    // What the bank writes follows from what it reads.
+    // A bank transaction's writes depend on its reads, so they are known only now.
     const sets = spec.program.type === 'append' ? [] : writes;
     const tail = sets.map(({ key, value }) => [keyword('w'), key, readableValue(key, value)]);
     open.operation.value = [...stepsOf(spec, request, null), ...tail];
@@ -167,7 +173,10 @@ export class ClientHistory {
   }
 }
 
-/** Elle's micro-operations, with what the reads found once `values` are known. A read sees the transaction's own appends. */
+/**
+ * Returns a transaction as Elle's micro-operations, with the results of its reads if `values` is given. A read sees the transaction's own
+ * appends.
+ */
 function stepsOf(
   { program, reads }: TxnSpec,
   request: number,
@@ -185,7 +194,7 @@ function stepsOf(
   });
 }
 
-/** `:timed-out`, or the name that the real system has for it, such as `:WriteConflict`. */
+/** Converts a failure to a keyword: `:timed-out`, or the real system's name for the error, such as `:WriteConflict`. */
 function errorOf(error: Failure): Edn {
   return keyword(error[0] === 'failure.error' ? error[1] : error[0].slice('failure.'.length));
 }

@@ -86,7 +86,7 @@ describe('shiviz', () => {
       const match = new RegExp(`^${SHIVIZ_REGEX}$`).exec(line);
       const { host = '', clock = '{}', event = '' } = match?.groups ?? {};
       const times = JSON.parse(clock) as Record<string, number>;
-      // ShiViz asks that each process counts its own events without a gap, and knows of no event that was not written yet.
+      // ShiViz requires each process to count its own events without a gap, and to refer to no event that is not written yet.
       expect(times[host]).toBe((latest.get(host) ?? 0) + 1);
       latest.set(host, times[host] ?? 0);
       for (const [other, time] of Object.entries(times)) {

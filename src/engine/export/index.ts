@@ -1,4 +1,4 @@
-/** Runs as files that other tools open. The page fetches this only when it is asked for one. */
+/** Exports runs as files that other tools can open. The page loads this module only when an export is requested. */
 export { jsonl, jsonOf } from './jsonl.ts';
 export { perfetto } from './perfetto.ts';
 export { record, type Recording } from './recording.ts';

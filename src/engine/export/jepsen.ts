@@ -1,29 +1,29 @@
 import type { ProcessId } from '../../model/ids.ts';
 import type { SimTime } from '../../model/time.ts';
 
-/** The part of Clojure's data notation that histories need. */
+/** The subset of EDN, Clojure's data notation, that Jepsen histories need. */
 export type Edn = null | number | string | { readonly keyword: string } | readonly Edn[];
 
 export function keyword(name: string): Edn {
   return { keyword: name.replaceAll(/[^\w-]/g, '-') };
 }
 
-/** `order` decides between moments of the same microsecond. */
+/** A point in a Jepsen history. `order` breaks ties within one microsecond. */
 export interface Moment {
   readonly order: number;
   readonly at: SimTime;
 }
 
-/** `fail`: it certainly had no effect. `info`: it may take effect at any later time, or never. */
+/** How an operation ended. `fail`: it certainly had no effect. `info`: it may take effect at any later time, or never. */
 export interface Ending extends Moment {
   readonly type: 'ok' | 'fail' | 'info';
-  /** Absent: as it was invoked. */
+  /** The operation's result; if absent, the value that it was invoked with. */
   readonly value?: Edn | undefined;
   readonly error?: Edn;
 }
 
 export interface Operation {
-  /** `workload` is null for what a person typed. */
+  /** The client thread that issued the operation. `workload` is null for an operation that a user typed. */
   readonly who: { readonly client: ProcessId; readonly thread: number; readonly workload: string | null };
   readonly f: 'read' | 'write' | 'cas' | 'txn';
   value: Edn;
@@ -33,8 +33,9 @@ export interface Operation {
 }
 
 /**
- * One map on each line, as in Jepsen's history.edn. A process does one operation at a time and none after an `info`. So a thread
- * goes on under a new number then, and has one for each key of a batch. What is open at `end` is an `info` too.
+ * Formats operations as Jepsen's history.edn, one map per line. A Jepsen process runs one operation at a time and none after an `info`, so
+ * a thread then continues under a new process number, and uses one for each key of a batch. An operation still open at `end` is an `info`
+ * too.
  */
 export function jepsen(operations: readonly Operation[], end: Moment): string[] {
   const unanswered: Ending = { ...end, type: 'info', error: keyword('unanswered') };
@@ -69,7 +70,7 @@ export function jepsen(operations: readonly Operation[], end: Moment): string[] 
 
 function edn(value: Edn): string {
   if (value === null) return 'nil';
-  // Clojure reads every escape that JSON writes.
+  // JSON's quoting will do, because Clojure reads every escape that JSON writes.
   if (typeof value !== 'object') return JSON.stringify(value);
   return 'keyword' in value ? `:${value.keyword}` : `[${value.map(edn).join(' ')}]`;
 }

@@ -3,7 +3,7 @@ import { wordedEvent } from '../../model/words/event.ts';
 import { english } from '../../model/words/index.ts';
 import type { Recording } from './recording.ts';
 
-/** Every record as JSON, one a line, in the order in which they were made. */
+/** Formats the trace records as JSON, one per line, in trace order. */
 export function jsonl(recording: Recording, kinds: ReadonlySet<string> | null): readonly string[] {
   const records: TraceRecord[] = [...recording.outside, ...recording.steps.flatMap((step) => step.records)];
   records.sort((a, b) => a.n - b.n);
@@ -12,7 +12,7 @@ export function jsonl(recording: Recording, kinds: ReadonlySet<string> | null): 
   );
 }
 
-/** A record as JSON, its statements in English. */
+/** Formats a trace record as JSON, with its statements in English. */
 export function jsonOf(record: TraceRecord): string {
   return JSON.stringify({ ...record, event: wordedEvent(record.event, english) });
 }

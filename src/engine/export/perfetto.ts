@@ -2,7 +2,7 @@ import { describe } from '../../model/describe.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Recording, Step } from './recording.ts';
 
-/** Lanes of a process; those of its Regions come behind them. */
+/** The Perfetto thread ids of a process's fixed lanes. The lanes of its Regions follow them. */
 const LANES = { sent: 1, message: 2, timer: 3, disk: 4, work: 5, other: 6, seen: 7 } as const;
 const LANE_WORDS: Readonly<Record<keyof typeof LANES, string>> = {
   sent: 'messages out',
@@ -14,14 +14,14 @@ const LANE_WORDS: Readonly<Record<keyof typeof LANES, string>> = {
   seen: 'observed',
 };
 const REGION_LANES = 100;
-/** Perfetto writes a process's number behind its name, and takes a lane of the same number for its main thread. */
+/** The spacing of process ids. Perfetto shows the id after the process's name, and treats a lane with the same id as the main thread. */
 const PID_STEP = 100_000;
-/** A step takes no simulated time; a slice must have some width to be seen and to be met by an arrow. */
+/** The width of a Perfetto slice. A step takes no simulated time, but a slice needs some width to be visible and to anchor an arrow. */
 const WIDTH_US = 1;
 
 /**
- * Trace events as Perfetto and Chrome read them: a process each, its lanes as threads, steps as slices, observations as instants
- * on the lane of their Region, and an arrow from where a message was sent to where it arrived. Times are simulated µs.
+ * Formats a recording as trace events for Perfetto and Chrome: lanes as threads of their process, steps as slices, records as instants on
+ * their Region's lane, and an arrow for each message. Times are simulated µs.
  */
 export function perfetto(recording: Recording, kinds: ReadonlySet<string> | null): readonly string[] {
   const writer = new Writer();
@@ -30,7 +30,7 @@ export function perfetto(recording: Recording, kinds: ReadonlySet<string> | null
   return writer.lines();
 }
 
-/** Carried by the slices themselves: an event of its own would bind to any slice of the same microsecond. */
+/** The fields that attach an arrow to a slice. A separate flow event would bind to any slice of the same microsecond. */
 function arrow(seq: number, end: 'flow_out' | 'flow_in'): object {
   return { bind_id: `0x${seq.toString(16)}`, [end]: true };
 }

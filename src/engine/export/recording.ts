@@ -13,19 +13,19 @@ export interface Step {
   readonly records: readonly TraceRecord[];
 }
 
-/** A run as other tools want it: every item in the order of handling, and what a person did from outside. */
+/** A run prepared for export: every queue item in the order of handling, and the records of what a user did from outside. */
 export interface Recording {
   readonly steps: readonly Step[];
   readonly outside: readonly TraceRecord[];
   readonly ok: boolean;
 }
 
-/** So much is read back at a time: a few thousand items. */
+/** The simulated time read back from the engine at once, which is a few thousand items. */
 const WINDOW_US = 250 * US_PER_MS;
-/** What a browser still opens. */
+/** The most steps in an export that a browser can still open. */
 const STEPS_MAX = 400_000;
 
-/** Runs `scenario` to its end and keeps what caused what. Fails when the cluster cannot be built or the run is too long to draw. */
+/** Runs `scenario` to its end and records what caused what. Fails when the cluster cannot be built or the run is too long to draw. */
 export function record(scenario: ScenarioDoc): Result<Recording> {
   const built = createEngine(scenario, { history: true });
   if (!built.ok) return built;
@@ -70,7 +70,10 @@ export function record(scenario: ScenarioDoc): Result<Recording> {
   });
 }
 
-/** A window that was cut in the middle of a moment begins with that moment, `at`, again. The window before begins at `steps[seen]`. */
+/**
+ * Appends a window's items, except repeats: after a window was cut in the middle of the moment `at`, the next begins with that moment
+ * again. The previous window begins at `steps[seen]`.
+ */
 function appendNew(steps: SpaceTimeItem[], items: readonly SpaceTimeItem[], at: SimTime, seen: number): void {
   for (const item of items) {
     const isRepeated = item.at === at && steps.slice(seen).some((each) => each.seq === item.seq);

@@ -1,10 +1,10 @@
-/** Characters that are special in a file name somewhere, leading dots, and the trailing dots and blanks that Windows drops. */
+/** Matches characters that are special in file names on some system, leading dots, and the trailing dots and blanks that Windows drops. */
 const SPECIAL = /[\p{Cc}\\:*?"<>|]|^\.+|[. ]$/gu;
-/** The first letter of a name that Windows takes for a device, whatever its extension. */
+/** Matches the first letter of a name that Windows treats as a device, whatever its extension. */
 const DEVICE = /^(?=(?:con|prn|aux|nul|com\d|lpt\d) *(?:\.|$))./i;
 
 /**
- * Makes a path relative and harmless on every system by percent-encoding what is not. Buckets, prefixes and topics come from other
+ * Makes a path relative and safe on every system, by percent-encoding unsafe characters. Buckets, prefixes and topics come from other
  * people's links, and must not lead out of the folder or archive that the files are put into.
  */
 export function safePath(path: string): string {

@@ -3,16 +3,16 @@ import { formatMoment } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import type { Recording, Step } from './recording.ts';
 
-/** How ShiViz finds the parts of a line; it stands in the first line of the file. */
+/** The pattern with which ShiViz parses a line. It is written as the first line of the file. */
 export const SHIVIZ_REGEX = '(?<at>[0-9.]+ s) (?<host>\\S+) (?<clock>\\{[^}]*\\}) (?<event>.*)';
 
 /**
- * A log for ShiViz: an event a line, with the vector clock of its process. Written are messages that arrived and steps in which
- * something was observed; what lies between only hands its causes on. With `kinds`, only steps with such a record.
+ * Formats a recording as a ShiViz log: one event per line, with the vector clock of its process. Delivered messages and steps with a trace
+ * record get a line; other steps only pass their clocks on. With `kinds`, only steps with such a record get one.
  */
 export function shiviz(recording: Recording, kinds: ReadonlySet<string> | null): readonly string[] {
   const lines: string[] = [SHIVIZ_REGEX, ''];
-  /** The clock of each process as of now, and of each step when it was over. */
+  /** The current vector clock of each process (`hosts`), and the clock at the end of each step (`done`). */
   const hosts = new Map<string, Map<string, number>>();
   const done = new Map<number, ReadonlyMap<string, number>>();
   for (const step of recording.steps) {
@@ -35,7 +35,7 @@ export function shiviz(recording: Recording, kinds: ReadonlySet<string> | null):
   return lines;
 }
 
-/** What happened in a step as one line; null when it is not worth one. */
+/** Describes a step in one line; null if the step is not worth a line. */
 function wordsOf({ item, records }: Step, kinds: ReadonlySet<string> | null): string | null {
   const shown = kinds === null ? records : records.filter((each) => kinds.has(each.event.kind));
   const said = shown.map((each: TraceRecord) => describe(each.event).replaceAll(/\s+/g, ' '));

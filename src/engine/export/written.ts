@@ -5,7 +5,10 @@ import type { WrittenFile } from '../api.ts';
 import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/targets.ts';
 import { undoSqlOf } from '../recovery/index.ts';
 
-/** `{topic}/{partition}.jsonl`, with one message a line. The key and value of a binary message are in base64. */
+/**
+ * Returns a broker's topics as files `{topic}/{partition}.jsonl`, with one message per line. The key and value of a binary message are in
+ * base64.
+ */
 export function brokerFiles(process: Process): WrittenFile[] {
   const line = ({ key, value }: { readonly key: string; readonly value: string }) =>
     value.startsWith('{') ? `${value}\n` : `{"key":"${base64(key)}","value":"${base64(value)}"}\n`;

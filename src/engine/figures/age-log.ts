@@ -12,27 +12,30 @@ export type Reached = Pick<Checkpoint, 'ts' | 'ageUs'>;
 
 interface Step {
   readonly at: SimTime;
-  /** Null for the end. */
+  /** The position reached at this step; null if the changefeed or view ceased to exist. */
   readonly checkpoint: Checkpoint | null;
 }
 
-/** The steps of starting up: its creation, its start ts, and the first resolved ts. */
+/** The number of steps in a changefeed's start-up: its creation, its start ts, and the first resolved ts. */
 const START_STEPS = 3;
 
-/** A longer stretch is sampled less often. */
+/** The most samples taken of a time range; a longer range is sampled less often. */
 const SAMPLES_MAX = 4_096;
-/** The first checkpoints stay at the start ts, or at a barrier just above it: at most so far into the run. */
+/** A checkpoint no later than this still counts as the start ts: the first checkpoints stay there, or at a barrier just above it. */
 export const START_TS_US = 100 * US_PER_MS;
 
-/** Every step of a checkpoint, a view or a recovery point. Between steps its age grows with the time, so it is known at any moment. */
+/**
+ * Logs every advance of a checkpoint, a view or a recovery point. Between advances the age grows with time, so it can be computed for any
+ * moment.
+ */
 export class AgeLog {
   constructor(
     private steps: Step[] = [],
-    /** When its start was first seen to be late, or held up by a failure. */
+    /** When the start-up was first seen to be late or held up by a failure; Infinity if never. */
     private delayedAt: SimTime = Infinity,
   ) {}
 
-  /** Nothing is noted where the age has only grown. A jump of PD's clock is a step too. */
+  /** Logs the position at `at`, unless its age has merely grown with time. A jump of PD's clock is logged as a step too. */
   note(at: SimTime, reached: Reached | null): void {
     const { steps } = this;
     const last = steps.at(-1)?.checkpoint ?? null;
@@ -42,7 +45,7 @@ export class AgeLog {
     }
     const { ts, ageUs } = reached;
     if (ts === last?.ts && Math.abs(ageUs - lagAt(last, at)) < US_PER_MS) return;
-    // The shorter of the last two gaps, because a stall says nothing about the usual period.
+    // The period is the shorter of the last two intervals, because a stall says nothing about the normal period.
     const periodUs =
       last === null || last.ts === TS_ZERO || last.ts === ts
         ? 0
@@ -50,7 +53,7 @@ export class AgeLog {
     steps.push({ at, checkpoint: { at, ts, ageUs, periodUs } });
   }
 
-  /** When it took its first step; Infinity if it has not. */
+  /** When the position first had a timestamp; Infinity if it has had none. */
   get startedAt(): SimTime {
     return (
       this.steps.find(({ checkpoint }) => checkpoint !== null && checkpoint.ts !== TS_ZERO)?.at ?? Infinity
@@ -58,8 +61,8 @@ export class AgeLog {
   }
 
   /**
-   * Whether it has only started up by `until` or its own end, and has then waited for most of its life. One that stalls after
-   * regular steps has completed a period.
+   * True if, by `until` or its own end, the position has made only its start-up steps and has then waited for most of its life. False if it
+   * stalls after regular steps, since it has then completed a period.
    */
   isInFirstPeriod(until: SimTime): boolean {
     const steps = this.steps.slice(0, this.indexAt(until) + 1);
@@ -69,7 +72,7 @@ export class AgeLog {
     return end - last.at > last.at - first.at;
   }
 
-  /** It has existed since the run began, is still at its start ts, and nothing has delayed it so far. */
+  /** True if the position has existed since the run began, is still at its start ts, and has not been delayed so far. */
   get isStartingOnTime(): boolean {
     return this.delayedAt === Infinity && this.steps[0]?.at === 0 && !this.steps.some(hasLeftStart);
   }
@@ -78,7 +81,10 @@ export class AgeLog {
     this.delayedAt = at;
   }
 
-  /** Without the wait with which every run begins. The wait stays if it was delayed, or if no whole period has followed it by `to`. */
+  /**
+   * Returns the log without the initial wait that every run has. The wait is kept if it was delayed, or if no whole period has followed it
+   * by `to`.
+   */
   withoutUsualStart(to: SimTime): AgeLog {
     const { steps } = this;
     if (this.delayedAt !== Infinity || steps[0]?.at !== 0) return this;
@@ -87,7 +93,7 @@ export class AgeLog {
     return first >= 0 && next?.checkpoint && next.at <= to ? new AgeLog(steps.slice(first)) : this;
   }
 
-  /** Null before it exists, and after its end. */
+  /** The age at `at`, in µs; null before the changefeed or view exists, and after its end. */
   ageAt(at: SimTime): number | null {
     const checkpoint = this.steps[this.indexAt(at)]?.checkpoint ?? null;
     return checkpoint && lagAt(checkpoint, at);
@@ -98,13 +104,16 @@ export class AgeLog {
     return greatest([this.ageAt(to), ...this.peaks(from, to)]);
   }
 
-  /** The median of its ages just before each step. */
+  /** The median of the ages just before each step in the range. */
   medianPeak(from: SimTime, to: SimTime): number | null {
     const peaks = this.peaks(from, to).sort((a, b) => a - b);
     return peaks[Math.floor(peaks.length / 2)] ?? null;
   }
 
-  /** It also has the last point before `from`, so that it enters a chart from the side. Null if it did not exist yet. */
+  /**
+   * Returns the lag curve in a range, plus the last point before `from` so that the line enters a chart from the side. Null if the log has
+   * no step by `to`.
+   */
   curve(from: SimTime, to: SimTime): Omit<LagCurve, 'changefeed'> | null {
     const { steps } = this;
     const end = this.indexAt(to);
@@ -118,7 +127,7 @@ export class AgeLog {
     return { points: points.reverse(), checkpoint: steps[end]?.checkpoint ?? null };
   }
 
-  /** Its age just before each step after `from`, and at `to`. `ageAt` gives the same ages for these moments. */
+  /** Returns the age just before each step after `from`, and at `to`. `ageAt` gives the same ages for these moments. */
   peaksAndPresent(from: SimTime, to: SimTime): LagPoint[] {
     const steps = this.curve(from, to)?.points.flatMap(({ at }) => (at > from ? at - 1 : [])) ?? [];
     return [...steps, to].flatMap((at) => {
@@ -127,7 +136,7 @@ export class AgeLog {
     });
   }
 
-  /** A log of its own with the steps up to a moment. */
+  /** Returns a copy of the log with the steps up to `at`. */
   upTo(at: SimTime): AgeLog {
     return new AgeLog(
       this.steps.slice(0, this.indexAt(at) + 1),
@@ -144,7 +153,7 @@ export class AgeLog {
   }
 }
 
-/** Of whichever is oldest at each moment. */
+/** The present, worst and median age over a range, using whichever log is oldest at each moment. */
 export function ageOf(logs: readonly AgeLog[], from: SimTime, to: SimTime): Age {
   const sorted = samplesOf(logs, from, to)
     .map(({ us }) => us)

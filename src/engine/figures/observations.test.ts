@@ -31,7 +31,7 @@ test('any stretch has what a plain list has, also after a cut, and a clone is le
 
 test('a stretch is exact unless one of its ends lies inside a block that was reduced to its sketch', () => {
   const observations = new Observations();
-  // The 257th block of 1,024 values reduces the first, which spans the moments 0 to 1,023.
+  // Filling the 257th block of 1,024 values reduces the first block, which covers the times 0 to 1,023, to its sketch.
   for (let at = 0; at < 257 * 1_024; at++) observations.add(at);
   const stretches = [
     [0, 1_023],

@@ -2,7 +2,10 @@ import { Sketch } from '../../base/sketch.ts';
 import type { SimTime } from '../../model/time.ts';
 
 const BLOCK = 1_024;
-/** About 4 MB. An older block keeps only its sketch, and counts wholly in a stretch that holds its last moment. */
+/**
+ * How many of the newest blocks keep their exact values: about 4 MB. An older block keeps only its sketch, and counts in full for any range
+ * that contains its last moment.
+ */
 const EXACT_BLOCKS = 256;
 
 interface Values {
@@ -16,14 +19,14 @@ interface Block extends Values {
   readonly sketch: Sketch;
 }
 
-/** The observations of a stretch, and the moments of the first and the last; without any, `from` is greater than `to`. */
+/** The observations in a time range, and the times of the first and the last. If there are none, `from` is greater than `to`. */
 export interface Observed {
   readonly sketch: Sketch;
   readonly from: SimTime;
   readonly to: SimTime;
 }
 
-/** Whole numbers in the order of their moments. A stretch is summed up from full blocks, which clones share, and value by value at its ends. */
+/** A time series of integers. A range is summed from full blocks, which clones share, and value by value at its ends. */
 export class Observations {
   private blocks: readonly Block[] = [];
   private newest: Values = { moments: [], values: [] };
@@ -42,7 +45,7 @@ export class Observations {
     this.newest = { moments: [], values: [] };
   }
 
-  /** Both ends are included. */
+  /** Returns the observations from `from` to `to`, both included. */
   between(from: SimTime, to: SimTime): Observed {
     const found = { sketch: new Sketch(), from: Infinity, to: -Infinity };
     const addEach = ({ moments, values }: Values) =>
@@ -65,7 +68,7 @@ export class Observations {
     return found;
   }
 
-  /** False if an end of the stretch lies inside a block that has only its sketch left. */
+  /** False if an end of the range lies inside a block that has only its sketch left. */
   isExact(from: SimTime, to: SimTime): boolean {
     return !this.blocks.some(
       (block) =>
@@ -74,7 +77,7 @@ export class Observations {
     );
   }
 
-  /** Forgets what came after a moment. */
+  /** Discards the observations after `at`. */
   truncate(at: SimTime): void {
     const { moments, values } = this.blocks.find(({ to }) => to > at) ?? this.newest;
     const length = moments.findLastIndex((each) => each <= at) + 1;

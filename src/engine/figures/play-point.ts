@@ -11,7 +11,7 @@ import { startRun } from '../run/start.ts';
 import { summaryOf } from './summary.ts';
 import { attach, Meter } from './meter.ts';
 
-/** Plays one whole run of a trade-off. A crash costs only its own point. */
+/** Plays the whole run for one point of a trade-off chart. A crash loses only that point. */
 export function playPoint(scenario: ScenarioDoc): PointAnswer {
   try {
     const started = startRun(scenario, false);
@@ -21,7 +21,7 @@ export function playPoint(scenario: ScenarioDoc): PointAnswer {
   }
 }
 
-/** It is measured as in the page, but keeps no keyframes and no trace. */
+/** Plays a run and measures it as the page does, but keeps no keyframes and no trace. */
 function play(run: Run): PointAnswer {
   const witness = new AnalysisHistory(run.scenario, true);
   const meter = attach(new Meter(run), run);
@@ -37,7 +37,10 @@ function play(run: Run): PointAnswer {
   }));
 }
 
-/** Null unless the recovery point or the checkpoint of a changefeed or view advances more rarely than the run can show. */
+/**
+ * Returns a note if the run is too short to show how often the recovery point, or the checkpoint of a changefeed or view, advances;
+ * otherwise null.
+ */
 function whyTooShort(
   { scenario, world: { now } }: Run,
   meter: Meter,

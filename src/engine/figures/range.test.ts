@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { US_PER_MS as MS, US_PER_S as S } from '../../model/time.ts';
 import { commandAt, coreAt, NO_CHANGEFEED, tinyScenario } from '../causes/testing.ts';
 
-/** Ten puts, one every 100 ms from 150 ms on, and a get at 330 ms. The run stands at 2 s. */
+/** Measures a range of a run at 2 s, which had ten puts, one every 100 ms from 150 ms on, and a get at 330 ms. */
 function measure(fromMs: number, toMs: number) {
   const puts = Array.from({ length: 10 }, (_, i) => commandAt((150 + 100 * i) * MS, 'put key=a value=v'));
   const commands = puts.toSpliced(2, 0, commandAt(330 * MS, 'get key=a'));

@@ -13,10 +13,10 @@ import { greatest, samplesOf } from './age-log.ts';
 import type { Meter } from './meter.ts';
 import { troubledViews } from '../../model/streaming/troubled.ts';
 
-/** Views that checkpoint apart also restart apart, so one failure may leave several records within this time. */
+/** Views that checkpoint separately also restart separately, so one failure may leave several records within this time. */
 const ONE_FAILURE_US = US_PER_S;
 
-/** A run at its cursor, with what was recorded of all of it. So a moment in the past needs no replay. */
+/** A run at its cursor, with the measurements of the whole run, so that measuring the past needs no replay. */
 export interface Recorded {
   readonly run: Run;
   readonly meter: Meter;
@@ -56,7 +56,7 @@ function observedIn(
 ): NonNullable<Stretch['observed']> {
   const { answers, carried, replicated } = analysis.observations;
   const { beganAt, load } = analysis.totals;
-  // The load's last answer may have the very moment at which the mix begins.
+  // The last answer of the load phase may come at the very time at which the operation mix begins.
   const countedFrom = Math.max(from, load !== null && load.endedAt < to ? load.endedAt + 1 : beganAt);
   const answered = answers.between(countedFrom, to);
   const recovery = run.witness?.standing(run).recovery ?? null;
@@ -70,7 +70,8 @@ function observedIn(
     cdc: carried.between(from, to).sketch,
     replicaLag: replicated.between(from, to).sketch,
     atRisk: isPrepared ? analysis.losses.atRisk(from, to) : lag,
-    // Until a prepared method begins, the report counts what downstream lacks, which is not what that method will lose.
+    // With a redo log or syncpoints, the loss is unknown until a recovery begins: before that the report counts what downstream lacks, not
+    // what the method will lose.
     loss: isPrepared && recovery?.way === null ? null : recovery,
   };
 }
@@ -85,7 +86,7 @@ export function streamsOf(
     const troubled = troubledViews(all, run.scenario.commands, to).map(({ name }) => name);
     const views = all.flatMap(({ name, id: view }) => {
       const log = meter.views.get(view);
-      // Until a query can read a view, no answer is stale.
+      // A view's age counts only from when a query can first read it.
       const worstUs = log?.worst(Math.max(from, log.startedAt), to) ?? null;
       return worstUs === null
         ? []
@@ -115,15 +116,15 @@ function peakOf(
   to: SimTime,
 ): LagPeak | null {
   if (medianUs === null || worstUs === null) return null;
-  // A healthy lag is a sawtooth, whose teeth reach up to twice its median. A long stall raises the median, but is only one tooth.
+  // A healthy lag is a sawtooth whose peaks reach up to twice its median. A long stall raises the median, but is only one peak.
   const logs = [...meter.measuredLags(from, to).values()];
   const usualUs = Math.min(medianUs, greatest(logs.map((log) => log.medianPeak(from, to))) ?? Infinity);
   if (worstUs <= 2 * usualUs + LAG_MIN_US) return null;
   const samples = samplesOf(logs, from, to);
   const peak = samples.reduce((a, b) => (b.us > a.us ? b : a));
-  // The wait for the first checkpoint is how every run begins.
+  // Ignore a peak that is only the wait for the first checkpoint, with which every run begins.
   if (peak.us === peak.at) return null;
-  // The stall began at the checkpoint's last advance before the peak. The median alone cannot tell when: a long stall raises it.
+  // The stall began at the checkpoint's last advance before the peak. The median alone cannot locate that, because a long stall raises it.
   const beganAt =
     samples.findLast(({ at, us }, i) => at < peak.at && us <= Math.min(medianUs, samples[i - 1]?.us ?? us))
       ?.at ?? from;

@@ -4,7 +4,7 @@ import type { WriteEvent } from '../outcome/service.ts';
 import type { Run } from '../run/run.ts';
 import { Observations } from './observations.ts';
 
-/** A write that took longer than distance explains. `n` numbers the event of its end. */
+/** A write that took longer than distance explains. `n` is the sequence number of the event that ended it. */
 interface Wait {
   readonly n: WriteEvent['n'];
   readonly request: number;
@@ -23,7 +23,7 @@ export class WriteTally {
 
   constructor(private readonly waitsUs: number) {}
 
-  /** A replay tells events again. */
+  /** Counts a write event. Events that a replay repeats are ignored. */
   note(event: WriteEvent): void {
     const { n, at, request } = event;
     if (n < this.events) return;
@@ -37,7 +37,7 @@ export class WriteTally {
     else if (isAnswered) this.quick.add(at, tookUs);
   }
 
-  /** `run` stands at `to` or later. Also returns when the first and the last write were answered. */
+  /** Returns the write counts and latencies of a range, and when its first and last write were answered. `run` must be at `to` or later. */
   between(run: Run, from: SimTime, to: SimTime) {
     const quick = this.quick.between(from, to);
     const ended = this.waits.filter((wait) => wait.to >= from && wait.to <= to);
@@ -64,12 +64,12 @@ export class WriteTally {
     return this.quick.isExact(from, to) && this.failed.isExact(from, to);
   }
 
-  /** The long writes that ended from `from` on, and had begun by `to`. */
+  /** Returns the slow writes that ended at or after `from`, and had begun by `to`. */
   waitsBetween(from: SimTime, to: SimTime): readonly Wait[] {
     return this.waits.filter((wait) => wait.to >= from && wait.from <= to);
   }
 
-  /** When the last write that had waited was answered; null if none was. */
+  /** When the last slow write in the range was answered; null if none was. */
   waitEndedAt(from: SimTime, to: SimTime): SimTime | null {
     return this.waits.findLast((wait) => wait.isAnswered && wait.to >= from && wait.to <= to)?.to ?? null;
   }
@@ -80,7 +80,7 @@ export class WriteTally {
     this.waits = this.waits.filter(({ n }) => n < this.events);
   }
 
-  /** A write that waited at that moment has ended since, or is still open in the run. */
+  /** Returns the ages of the slow writes that were waiting at `at`. Each has either ended since, or is still open in the run. */
   private agesAt(at: SimTime, { watch: { service } }: Run): number[] {
     const endedSince = this.waits.filter(({ n, to }) => to > at && n < service.events);
     return [...endedSince.map(({ from }) => at - from), ...service.ages(at)].filter(

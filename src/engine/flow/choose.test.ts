@@ -20,7 +20,7 @@ function raft(seq: number, cause: number, way: string, type: string, fields: obj
   return sent(seq, cause, way, 'raft.batch', { items: [{ region, message }] });
 }
 
-/** The numbers of the messages that are drawn, if the only step happens while `step` is handled. */
+/** Returns the sequence numbers of the messages that are drawn, if the flow's only step happens while `step` is handled. */
 function chosen(step: Handled, others: readonly Handled[], to = step.at): number[] {
   const { seq: item, cause, at, process: by } = step;
   const event = { kind: 'process.resumed', process: by } as const;

@@ -7,8 +7,9 @@ import type { Handled } from './recorder.ts';
 import type { Subject } from './subject.ts';
 
 /**
- * The rule that chooses a command's messages. It knows no verb. Causes alone would mislead, because the cause of a store's poll is
- * whichever message armed it. The subject alone would bring every heartbeat about it. So the rule mixes both.
+ * Chooses the messages to draw for a command, by one rule for all kinds of action. Causal chains alone would mislead, because a store's
+ * poll is caused by whichever message armed it. Matching the command's subject alone would include every heartbeat about it. So the rule
+ * combines both.
  */
 export function choose(
   items: readonly Handled[],
@@ -43,7 +44,10 @@ const isAck = ({ label }: Part) => label === 'MsgAppResp' || label === 'MsgBroad
 const entryOf = ({ raft }: Part) =>
   `${raft?.group} ${raft?.message.entries.at(-1)?.index ?? raft?.message.index}`;
 
-/** A store's poll reads Raft messages, and a capture's tick reads anything. Other timers wait for no message. */
+/**
+ * True if `timer` processes this message. A store's poll reads Raft messages, a capture's tick reads any message, and other timers read
+ * none.
+ */
 function reads(timer: string, { kind }: Part): boolean {
   return timer === 'poll' ? kind.startsWith('raft.') : timer.startsWith('ticdc.');
 }
@@ -53,7 +57,7 @@ class Choice {
   private readonly effects = new Map<number, Handled[]>();
   private readonly partsBySeq = new Map<number, readonly Part[]>();
   private readonly all: readonly Part[];
-  /** Those that name the subject, without the clock's and a leader's regular report. */
+  /** The messages that name the subject, except periodic ones and Region heartbeats. */
   private readonly news: readonly Part[];
   private readonly chosen = new Set<Part>();
   private readonly visited = new Set<number>();
@@ -76,16 +80,16 @@ class Choice {
     );
   }
 
-  /** In the order in which they were sent. */
+  /** The chosen messages, in the order in which they were sent. */
   get parts(): Part[] {
     return this.all
       .filter((part) => this.chosen.has(part) && part.at >= this.from && !part.isSilent)
       .sort((a, b) => a.at - b.at || a.item.seq - b.item.seq);
   }
 
-  /** Goes back from an item along its causes. `isOwn`: the item itself is known to belong to the flow. */
+  /** Chooses the messages on an item's chain of causes. `isOwn` is true if the item itself is known to belong to the flow. */
   addCauses(seq: number, isOwn = false): void {
-    // A loop, since a chain can be longer than the stack is deep.
+    // Iterate rather than recurse, since a chain can be longer than the stack is deep.
     let item = this.items.get(seq);
     for (let isFirst = isOwn; item !== undefined && !this.visited.has(item.seq); isFirst = false) {
       this.visited.add(item.seq);
@@ -93,7 +97,10 @@ class Choice {
     }
   }
 
-  /** What the process of a step sends at once. Of a tick, which sends much, it takes only what names the subject. */
+  /**
+   * Chooses the messages that a step's process sends immediately. A tick sends many, so from a tick only those that name the subject are
+   * chosen.
+   */
   addEffects(seq: number): void {
     const isTick = (this.items.get(seq)?.timer ?? 'poll') !== 'poll';
     for (const effect of this.effects.get(seq) ?? []) {
@@ -106,7 +113,7 @@ class Choice {
     }
   }
 
-  /** Queues and ticks break the chains of causes, so the first message of each label that names the subject belongs too. */
+  /** Chooses the first message of each label that names the subject, because queues and ticks break the chains of causes. */
   addFirstOfEachLabel(to: SimTime): void {
     const labels = new Set(this.parts.map(({ label }) => label));
     for (const part of this.news) {
@@ -118,8 +125,8 @@ class Choice {
   }
 
   /**
-   * The first round of a periodic message that a process only began to send during the flow, such as a new owner's heartbeat, with its
-   * answers. One that it had been sending all along comes within two periods of the command.
+   * Chooses the first round, with replies, of a periodic message that a process began to send during the flow, such as a new owner's
+   * heartbeat. A message that it had been sending all along appears within two periods of the command.
    */
   addNewRoutines(process: ProcessId, to: SimTime): void {
     const sent = this.all.filter(
@@ -145,7 +152,7 @@ class Choice {
     }
   }
 
-  /** A request brings its first reply. */
+  /** Chooses the first reply to each chosen request. */
   addReplies(to: SimTime): void {
     for (const request of this.parts.filter((part) => part.call !== undefined && !isReply(part))) {
       const reply = this.all.find(
@@ -155,7 +162,7 @@ class Choice {
     }
   }
 
-  /** Each replica's copy of a drawn entry, and the first ack. */
+  /** For each chosen append, also chooses every other replica's copy of the entry, and the first ack. */
   addCopies(): void {
     const appends = this.parts.filter(isAppend);
     for (const entry of new Set(appends.map(entryOf))) {
@@ -170,7 +177,7 @@ class Choice {
     }
   }
 
-  /** For each drawn request for votes, the answers that decided it: the grants up to a majority, or else all. */
+  /** For each chosen vote request, chooses the answers that decided it: the grants up to a majority, or else all answers. */
   addVotes(): void {
     for (const { raft, from, at } of this.parts.filter(({ label }) => label.endsWith('Vote'))) {
       const isOfRound = (part: Part, type: string) =>
@@ -190,18 +197,18 @@ class Choice {
     }
   }
 
-  /** Takes what an item on a chain of causes contributes, and says whether the chain goes on. */
+  /** Chooses the messages that one item on a chain of causes contributes. Returns true if the chain continues. */
   private visit(item: Handled, isOwn: boolean): boolean {
     const cause = this.items.get(item.cause);
     const { timer } = item;
     if (timer !== null) {
-      // A timer's work was also caused by what arrived about the subject while the timer ran.
+      // A timer's work is also caused by the messages about the subject that arrived while the timer was pending.
       for (const part of this.news) {
         const isMeanwhile = (cause?.at ?? this.from) <= part.dueAt && part.dueAt <= item.at;
         if (part.to === item.process && part.fate === 'arrives' && isMeanwhile && reads(timer, part))
           this.addCauses(part.item.seq);
       }
-      // A timer that its last round has armed, or a client's think time, follows from nothing.
+      // The chain ends at a periodic timer, which its own last round armed, and at a client's think time.
       const armedBy = cause === undefined ? [] : this.partsIn(cause);
       return cause?.timer !== timer && timer !== 'user.next' && !armedBy.some(({ isRoutine }) => isRoutine);
     }
@@ -213,13 +220,13 @@ class Choice {
     if (first === undefined) return false;
     const notable = wanted.filter(({ isRoutine }) => !isRoutine);
     for (const part of notable.length > 0 ? notable : [first]) this.take(part);
-    // A reply brings its request, wherever the chain goes.
+    // Choose a reply's request too, even if the chain of causes leads elsewhere.
     const request = this.all.findLast((other) => isReplyTo(first, other) && other.dueAt <= first.at);
     if (request !== undefined) this.addCauses(request.item.seq, true);
     return true;
   }
 
-  /** A message brings the rest of its broadcast. */
+  /** Chooses a message, and the other messages of the same broadcast. */
   private take(part: Part): void {
     this.chosen.add(part);
     for (const sibling of (this.effects.get(part.item.cause) ?? []).flatMap((item) => this.partsIn(item)))
@@ -232,7 +239,7 @@ class Choice {
   }
 }
 
-/** Without replies whose request is not drawn, and without all acks but the first to each append. */
+/** Removes replies whose request is not drawn, and all acks but the first for each append. */
 function withoutStrays(parts: readonly Part[]): Part[] {
   const unacked = new Set<string>();
   return parts.filter((part) => {

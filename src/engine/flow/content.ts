@@ -11,7 +11,7 @@ import { namesIn, valuesAt } from './names.ts';
 type Known = TikvMessage | PdMessage | TicdcMessage | EtcdRequest | EtcdResponse | EtcdPeerMessage;
 type Gist = readonly [what: string, ...of: string[]];
 
-/** Calls, whose two messages end in `Request` and `Response` in kvproto, etcd's API and TiCDC's scheduler. */
+/** The real names of RPCs, whose two messages end in `Request` and `Response` in kvproto, etcd's API and TiCDC's scheduler. */
 const CALLS: Readonly<Record<string, string>> = {
   'pd.region-heartbeat': 'RegionHeartbeat',
   'pd.store-heartbeat': 'StoreHeartbeat',
@@ -30,7 +30,7 @@ const CALLS: Readonly<Record<string, string>> = {
   'etcd.keep-alive': 'LeaseKeepAlive',
   'ticdc.dispatch-table': 'MsgDispatchTable',
 };
-/** The real names of other messages. The rest are named by their kinds. */
+/** The real names of messages that are not in `CALLS`. Any other message is named by its kind. */
 const NAMES: Readonly<Record<string, string>> = {
   'pd.operator-step': 'RegionHeartbeatResponse',
   'raft.pre-transfer': 'MsgTransferLeader',
@@ -43,7 +43,10 @@ const NAMES: Readonly<Record<string, string>> = {
 };
 const TS_FIELDS = ['ts', 'last', 'checkpointTs', 'checkpoint', 'candidate', 'commitTs', 'startTs'];
 
-/** Of a Raft batch, the content of its first message. A capture's report is told by the first of `spans` that it has. */
+/**
+ * Summarises a message for display. A Raft batch is summarised by its first message, and a capture's report by the first of its spans that
+ * is in `spans`.
+ */
 export function contentOf(sent: Message, spans: readonly string[] = []): MessageContent {
   const message = sent as Known;
   if (message.kind === 'etcd.raft') return raftContentOf(message.message, []);

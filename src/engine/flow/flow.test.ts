@@ -18,7 +18,10 @@ const PROCESSES = (
   ] as const
 ).map(([kind, id]) => ({ id, kind, cluster: 'upstream', health: 'up' }) as const);
 
-/** The flow of a command at 10 µs. Its one step happens while the last item is handled, and records like it in the items `like`. */
+/**
+ * Returns the flow of a command at 10 µs. Its only step happens while the last of `items` is handled, and similar records are traced in the
+ * items `like`.
+ */
 function flowUpTo(items: readonly Handled[], like: readonly Handled[] = [], later: readonly Handled[] = []) {
   const last = must(items.at(-1), 'step');
   const records = [...like, last].map(({ at, seq, cause, process }) =>
@@ -30,7 +33,7 @@ function flowUpTo(items: readonly Handled[], like: readonly Handled[] = [], late
   return flowOf({ action: ACTION, from: 10, steps }, recording);
 }
 
-/** Messages from `seq` 1 on, each of which causes the next. */
+/** Builds messages numbered from 1, each of which causes the next. */
 const chain = (...messages: (readonly [way: string, kind: string])[]) =>
   messages.map(([way, kind], i) => sent(i + 1, i, way, kind));
 

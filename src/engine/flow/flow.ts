@@ -8,24 +8,24 @@ import type { Part } from './parts.ts';
 import type { Recording } from './recorder.ts';
 import { recordsLike, recordsOfSteps, subjectOf } from './subject.ts';
 
-/** What the last step causes at once may first wait for a disk. */
+/** How long the recording continues after the last step, whose immediate effects may first wait for a disk. */
 const TAIL_US = 20_000;
-/** With more arrows than this, a flow follows only each step's own record. */
+/** If a flow has more arrows than this, it follows only each step's own record, and not similar records. */
 const ARROWS_MAX = 32;
 /** A message that is sent more often than this between two steps is drawn once, with its count. */
 const REPEATS_MAX = 3;
-/** A timer has ended a wait if it fired at most this long before. */
+/** A timer counts as the trigger of an event if it fired at most this long before. */
 const WOKEN_US = 5_000;
 
 const lastStepAt = ({ from, steps }: FlowSpec) => Math.max(from, ...steps.map(({ at }) => at));
 
-/** How far the recording of a flow must reach. */
+/** The time up to which a flow must be recorded. */
 export function recordedUntil(spec: FlowSpec): SimTime {
   return lastStepAt(spec) + TAIL_US;
 }
 
 export function flowOf(spec: FlowSpec, whole: Recording): Flow {
-  // A recording may have come further for an earlier question, which must not change the answer to this one.
+  // The recording may extend further because of an earlier query; cut it, so that the result is always the same.
   const until = recordedUntil(spec);
   const items = whole.items.filter(({ at, sent }) => (sent?.delivery.sentAt ?? at) <= until);
   const recording = { ...whole, items };
@@ -53,7 +53,7 @@ function flowAlong(
   const anchors = [...own.filter((record) => record !== null), ...like];
   const parts = choose(items, subject, anchors, from, to).filter((part) => {
     const ends = [laneIds.get(part.from), laneIds.get(part.to)];
-    // Streaming clusters name no Region, span or key, so the rule cannot tell their messages apart.
+    // Messages of streaming clusters name no Region, span or key, so `choose` cannot tell which belong to the flow.
     return !ends.includes(undefined) && ends[0] !== ends[1] && !part.kind.startsWith('stream.');
   });
   const arrows = folded(parts, spec, laneIds).map(([part, count]): FlowArrow => {
@@ -81,7 +81,7 @@ function flowAlong(
     ...arrows.flatMap((each) => [each.from, each.to]),
   ];
   const isShown = (lane: string) => involved.some((process) => laneIds.get(process) === lane);
-  // Regions have their leaders' bars only where Raft's messages are drawn.
+  // Leader bars for Regions are shown only if Raft messages are drawn.
   const regions = parts.some(({ kind }) => kind === 'raft.batch') ? subject.regions : [];
   const lanes = [...new Set(laneIds.values())].filter(isShown).map((id) => ({
     id,
@@ -94,7 +94,7 @@ function flowAlong(
   return { lanes, arrows, marks, sent };
 }
 
-/** Each part that is drawn, with the number of parts that it stands for. */
+/** Collapses repeated messages. Returns each message that is drawn, with the number of messages that it represents. */
 function folded(
   parts: readonly Part[],
   { steps }: FlowSpec,
@@ -102,7 +102,7 @@ function folded(
 ): (readonly [Part, number])[] {
   const keyOf = ({ at, from, to, label }: Part) =>
     [steps.findLastIndex((step) => step.at <= at), laneIds.get(from), laneIds.get(to), label].join();
-  // One batch may carry the same for several Regions.
+  // One batch may carry the same kind of message for several Regions; count it once.
   const distinct = parts.filter(
     (part) => parts.find(({ item, label }) => item === part.item && label === part.label) === part,
   );
@@ -114,7 +114,10 @@ function folded(
   });
 }
 
-/** Finds the timer that set something off, which happened while the item `seq` was handled. A poll only passes work on. */
+/**
+ * Returns a function that finds the timer, if any, that triggered an event during item `seq`. A poll does not count, since it only passes
+ * work on.
+ */
 function eventsIn({ items }: Recording): (at: SimTime, seq: number) => FlowEvent {
   const bySeq = new Map(items.map((item) => [item.seq, item]));
   return (at, seq) => {

@@ -11,7 +11,10 @@ import type { Subject } from './subject.ts';
 
 type Process = Pick<ProcessRow, 'id' | 'kind' | 'cluster'>;
 
-/** The members of PD, of etcd and of the downstream cluster share a lane, unless the flow is about one of them. */
+/**
+ * Returns the lane that a process is drawn in. The members of PD, of etcd and of the downstream cluster each share a lane, unless the flow
+ * is about one of them.
+ */
 export function laneIdOf(
   { id, kind, cluster }: Process,
   { isPd }: Subject,
@@ -22,12 +25,12 @@ export function laneIdOf(
   return (kind === 'pd' || kind === 'etcd') && !isPd && target?.kind !== kind ? kind : id;
 }
 
-/** Clients first, then PD, stores and captures, and last what they write to. */
+/** The sort key of a process's lane: clients first, then PD, stores and captures, and last the changefeeds' targets. */
 export function rankOf({ kind, cluster }: Process): number {
   return (cluster === 'recovery' ? 10 : 0) + serverKind(kind).rank;
 }
 
-/** What a process is to the subject just before `from`, and after each change up to `to`. */
+/** Returns a process's role for the flow's subject, such as leader or owner, just before `from` and after each change up to `to`. */
 export function rolesOf(
   process: ProcessId,
   { before, records }: Recording,

@@ -1,13 +1,16 @@
 import type { RegionId } from '../../model/ids.ts';
 
-/** Messages, trace events and actions name Regions, spans and keys in fields of the same names, so one reader serves all three. */
+/**
+ * The Regions, spans and keys that a message, trace event or action mentions. All three use the same field names, so one function reads
+ * them.
+ */
 export interface Names {
   readonly regions: readonly RegionId[];
   readonly spans: readonly string[];
   readonly keys: readonly string[];
 }
 
-/** The values at the end of a path of fields. A list on the way stands for each of its members. */
+/** Returns the values at a path of field names. An array along the path is expanded to its elements. */
 export function valuesAt(value: unknown, ...path: readonly string[]): unknown[] {
   if (Array.isArray(value)) return value.flatMap((member) => valuesAt(member, ...path));
   const [field, ...rest] = path;
@@ -23,7 +26,7 @@ const PATHS = {
 
 export function namesIn(thing: object): Names {
   const read = (paths: readonly string[]) => paths.flatMap((path) => valuesAt(thing, ...path.split('.')));
-  // The rows of an initial scan are about the subscription, whatever their keys.
+  // The rows of an initial scan concern the subscription, so their keys are ignored.
   const isScan = valuesAt(thing, 'initialized').includes(true);
   return {
     regions: read(PATHS.regions).filter((id) => typeof id === 'number'),

@@ -8,24 +8,24 @@ import type { Names } from './names.ts';
 import type { Handled } from './recorder.ts';
 import type { Subject } from './subject.ts';
 
-/** A chain of causes passes through these, but they are never drawn. */
+/** Labels of Raft messages that are never drawn, although a chain of causes can pass through them. */
 const SILENT = /^(MsgHeartbeat|MsgHeartbeatResp|commit|MsgApp compact-log)$/;
-/** These are sent by the clock, and drawn only where a step waited for one. */
+/** Kinds of periodic message, which are drawn only if a step waited for one. */
 const ROUTINE =
   /^(pd\.store-heartbeat|cdc\.(resolved|check-leader)|etcd\.(keep-alive|renew)|ticdc\.heartbeat$|kv\.health)/;
 const WORKLOAD = /^(rows|Msg(App|Broadcast) (txn|write))$/;
 
-/** A message, or one message of a Raft batch, with all that the rule asks about it. */
+/** A message, or one message of a Raft batch, with the properties that decide whether a flow draws it. */
 export interface Part extends Pick<FlowArrow, 'from' | 'to' | 'at' | 'dueAt' | 'fate' | 'family'> {
   readonly item: Handled;
   readonly kind: string;
   readonly content: MessageContent;
-  /** Parts with the same label are drawn with the same words. */
+  /** Messages with the same label are drawn with the same text. */
   readonly label: string;
-  /** The same in a request and in its reply. */
+  /** The id that a request shares with its reply; undefined if the message has none. */
   readonly call: unknown;
   readonly raft: { readonly group: number; readonly message: RaftMessage } | null;
-  /** Whether it names the subject, another key of the subject's Regions, another Region, or nothing. */
+  /** Whether the message names the flow's subject, another key of the subject's Regions, another Region, or nothing. */
   readonly names: 'subject' | 'other-key' | 'other-region' | 'nothing';
   readonly isSilent: boolean;
   readonly isRoutine: boolean;
@@ -40,7 +40,7 @@ export function partsOf(item: Handled, subject: Subject): Part[] {
     const label = [content.what, ...content.of].join(' ');
     const isSilent = raft !== null && SILENT.test(label);
     const isOfWorkload = subject.key === null && (family === 'client' || WORKLOAD.test(label));
-    // A transaction's entries and rows name only their Region, but they too are about other keys.
+    // A workload transaction's entries and rows name only their Region, but they too concern other keys.
     const names = isOfWorkload && named !== 'other-region' ? 'other-key' : named;
     const [call] = ['requestId', 'request', 'id'].flatMap((field) => valuesAt(message, field));
     const dueAt = fate === 'waits' ? delivery.dueAt : item.at;

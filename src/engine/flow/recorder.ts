@@ -11,16 +11,16 @@ import { handleNext } from '../frames/spacetime.ts';
 import type { Run } from '../run/run.ts';
 import { familyOf } from '../servers/flights.ts';
 
-/** A recording stops here, which bounds its memory and the time that choosing takes. */
+/** The most items in a recording, which bounds its memory and the time needed to choose messages. */
 const ITEMS_MAX = 100_000;
 
-/** A queue item that was handled `at` that moment, or a message that is still on its way. */
+/** A queue item that was handled at the time `at`, or a message that is still in flight. */
 export interface Handled {
   readonly seq: number;
   readonly cause: number;
   readonly at: SimTime;
   readonly process: ProcessId;
-  /** The kind of a timer; null for any other item. */
+  /** The timer's kind; null if the item is not a timer. */
   readonly timer: string | null;
   readonly sent: {
     readonly delivery: Pick<Delivery, 'from' | 'to' | 'sentAt' | 'dueAt' | 'message'>;
@@ -32,7 +32,7 @@ export interface Handled {
 export interface Recording {
   /** The cluster just before the command. */
   readonly before: Frame;
-  /** Also those that were started after it. */
+  /** All processes, including those started after the command. */
   readonly processes: Frame['processes'];
   readonly items: readonly Handled[];
   readonly records: readonly TraceRecord[];
@@ -54,7 +54,7 @@ export class Recorder {
     return this.items.length >= ITEMS_MAX;
   }
 
-  /** Handles at most `itemsMax` items; true once it has come to `until`, or can go no further. */
+  /** Handles at most `itemsMax` items. Returns true once the recording has reached `until`, or can go no further. */
   advance(until: SimTime, itemsMax: number): boolean {
     const { run } = this;
     for (let i = 0; i < itemsMax; i++) {

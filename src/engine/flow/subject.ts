@@ -3,16 +3,16 @@ import type { RegionId } from '../../model/ids.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 import { namesIn, valuesAt } from './names.ts';
 
-/** What a flow is about: all that the command and the records of its steps name. */
+/** What a message flow is about: the Regions, spans and key that the command and its steps' records name. */
 export interface Subject {
   readonly regions: readonly RegionId[];
   readonly spans: readonly string[];
   readonly key: string | null;
-  /** One of PD's members is elected, so they have a lane each. */
+  /** True if the flow includes a PD election, in which case each PD member gets its own lane. */
   readonly isPd: boolean;
 }
 
-/** The record of each step. It is null for a step that is the command itself. */
+/** Returns the trace record of each step; null for a step that is the command itself. */
 export function recordsOfSteps(
   { action, from, steps }: FlowSpec,
   records: readonly TraceRecord[],
@@ -20,7 +20,7 @@ export function recordsOfSteps(
   const key = keyOf(action);
   return steps.map(({ at, record }) => {
     const then = at === from ? [] : records.filter((each) => each.at === at);
-    // Steps that are measured, such as "caught up", have only a moment.
+    // A measured step, such as "caught up", has only a time and no record, so pick a record of that time.
     return (
       then.find(({ n }) => n === record) ??
       then.find(({ event }) => key !== null && namesIn(event).keys.includes(key)) ??
@@ -30,7 +30,7 @@ export function recordsOfSteps(
   });
 }
 
-/** A step such as "captures follow it" is the last of several like records. These are the ones since the step before. */
+/** A step such as "captures follow it" is the last of several similar records. Returns those records, since the previous step. */
 export function recordsLike(
   { action, from, steps }: FlowSpec,
   own: readonly (TraceRecord | null)[],
@@ -70,7 +70,7 @@ export function subjectOf(
   };
 }
 
-/** Where a command names a Region too, its key is only a boundary. */
+/** The key that a command is about; null if it also names a Region, since the key is then only a boundary. */
 function keyOf(action: FlowSpec['action']): string | null {
   const { regions, keys } = namesIn(action);
   return regions.length === 0 ? (keys[0] ?? null) : null;

@@ -1,9 +1,9 @@
 import type { FlightFamily } from '../../model/frame.ts';
 import type { Handled } from './recorder.ts';
 
-/** Hand-made items of a recording. Tests only. */
+/** Test helpers that build the items of a recording. */
 
-/** Item `seq` is sent at `seq` × 10 µs along a way such as `a>b`, and takes 5 µs. */
+/** Builds message `seq`, which is sent at `seq` × 10 µs along a route such as `a>b`, and takes 5 µs. */
 export function sent(
   seq: number,
   cause: number,

@@ -3,7 +3,10 @@ import type { ProcessId } from '../../model/ids.ts';
 import type { World } from '../../sim/world.ts';
 import { sqlServerActor } from '../servers/targets.ts';
 
-/** The transactions that a database has executed behind `since`; all of them where `since` is no moment of this run before now. */
+/**
+ * Returns the transactions that a database has executed after the position `since`; all of them if `since` is not an earlier position of
+ * this run.
+ */
 export function committedIn(world: World, process: ProcessId, since: Followed): Committed | null {
   if (!world.hasProcess(process) || world.process(process).kind !== 'sql-server') return null;
   const { log, initial: tables } = sqlServerActor(world.process(process));

@@ -46,7 +46,7 @@ import { impossible } from '../actions/index.ts';
 import { undoRowOf } from '../recovery/index.ts';
 import { relayingRowOf } from './relaying.ts';
 
-/** The picture of a run at its moment: plain rows, made from what each server shows of itself. */
+/** Builds the frame of a run at its current time: plain rows, made from each server's status. */
 export function frameOf(run: Run): Frame {
   const { world, watch, conductor, scenario } = run;
   const standing = run.witness?.standing(run) ?? UNJUDGED;
@@ -94,7 +94,7 @@ export function frameOf(run: Run): Frame {
     downstream: standing.comparison === null ? null : { ...standing.comparison, drained: watch.rest.drained },
     outcome,
     checks: standing.checks,
-    // Every run begins with nothing judged, which the outcome says.
+    // Omit the caveat that nothing was judged: every run begins that way, and the outcome reports it.
     caveats: caveats.filter(({ why }) => why !== 'idle'),
     alerts: standing.alerts,
     alertGauges: standing.alertGauges,
@@ -120,7 +120,7 @@ export function frameOf(run: Run): Frame {
   };
 }
 
-/** What is committed comes from the checks, so it is as old as their last sample. */
+/** The tables of a frame; null without `cluster.tables`. The committed state comes from the checks, so it dates from their last sample. */
 export function tablesRow(
   run: Run,
   standing: Standing = run.witness?.standing(run) ?? UNJUDGED,
@@ -197,7 +197,7 @@ function allPeerRows(stores: readonly ShownStore[], regions: readonly RegionRow[
   });
 }
 
-/** What a dead process had in memory is nothing to show: its replicas lie on the disk as followers of nobody. */
+/** Returns a store's peers. A dead store has lost its memory, so its replicas are shown as followers without a leader. */
 function peerRows({ status, health }: ShownStore): readonly PeerRow[] {
   if (health !== 'down') return status.peers;
   return status.peers.map((peer) => ({
@@ -216,7 +216,7 @@ function peerRows({ status, health }: ShownStore): readonly PeerRow[] {
 interface Best {
   readonly region: Region;
   readonly led: LedRegion;
-  /** 0 when no running store leads it. */
+  /** The store of the Region's leader; 0 if no running store leads it. */
   readonly leader: StoreId;
 }
 
@@ -233,7 +233,8 @@ function regionRows(
     const asked = running.length > 0 ? running : mine;
     const bests = bestOf(asked);
     for (const best of bests) table.upsert(best);
-    // A leader that has not applied its split overlaps the new half, and was displaced. Its followers know what is left of its range.
+    // A leader that has not applied its split overlaps the new Region, and was displaced from the table. Its followers know its remaining
+    // range.
     for (const best of bests)
       if (table.byId(best.region.id) === null)
         table.upsert({ ...best, region: newestOf(best.region, asked) });
@@ -243,7 +244,7 @@ function regionRows(
   return rows;
 }
 
-/** Per Region what its leader says, else who has the newest epoch; older epochs first. */
+/** Returns each Region as its leader has it, or else as the replica with the newest epoch does. Sorted with older epochs first. */
 function bestOf(stores: readonly ShownStore[]): Best[] {
   const found = new Map<RegionId, Best>();
   for (const { status, health } of stores) {
@@ -375,7 +376,7 @@ function processRows({ world, scenario, conductor }: Run): ProcessRow[] {
   return rows;
 }
 
-/** As the owner has them; without an owner, what it persisted last. Lags are measured now, with PD's clock. */
+/** Returns the changefeeds as the owner has them, or without an owner as last persisted. Lags are measured now, with PD's clock. */
 export function changefeedRows({ world, watch }: Run): ChangefeedRow[] {
   const pdNowUs = world.now + world.wallOffsetUs(world.process(pdLeader(world)));
   const lag = (ts: Ts): number | null => {

@@ -6,14 +6,14 @@ import type { Entry, Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch } from '../../systems/tikv/msg.ts';
 import { fact, label, verbatim } from './inspection.ts';
 
-/** Raft messages shown of one batch; the rest is counted. */
+/** The most Raft messages shown of one batch; the rest are only counted. */
 const SHOWN_MAX = 8;
 
 export function raftBatchOf(message: Message): RaftBatch | null {
   return message.kind === 'raft.batch' ? (message as RaftBatch) : null;
 }
 
-/** Every field of each raft message in words. */
+/** Describes the fields of each Raft message in a batch, for the inspector. */
 export function raftMessageFacts(batch: RaftBatch): InspectionFact[] {
   const facts: InspectionFact[] = [];
   for (const item of batch.items.slice(0, SHOWN_MAX)) {
@@ -33,7 +33,7 @@ export function raftMessageFacts(batch: RaftBatch): InspectionFact[] {
 
 type Field = readonly [name: Label, value: Phrase | number, term?: string];
 
-/** What a field means depends on the type of the message. */
+/** Describes the fields of a Raft message. Their meaning depends on the message's type. */
 function fields(message: RaftMessage): Field[] {
   const out: Field[] = [['term', message.term === 0 ? label('localMessage') : message.term, 'term']];
   switch (message.type) {
@@ -100,7 +100,7 @@ function fields(message: RaftMessage): Field[] {
   return out;
 }
 
-/** A heartbeat carries the number of the newest read that waits, and its answer gives it back. */
+/** Describes a heartbeat's context: the number of the newest waiting read, which the response echoes. */
 function readsWords(context: string): Phrase {
   return context === '' ? label('none') : ['inspect.reads-up-to', context];
 }

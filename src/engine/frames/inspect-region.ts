@@ -22,7 +22,7 @@ import type { Run } from '../run/run.ts';
 import { pdOf } from '../servers/pd.ts';
 import { offer } from './offer.ts';
 
-/** Log columns shown: what a panel is wide enough for. */
+/** How many log entries the inspector shows side by side, which is what fits its panel. */
 const COLUMNS = 24;
 
 interface Detail {
@@ -107,7 +107,7 @@ export function inspectPeer(region: RegionId, store: StoreId, run: Run): Inspect
   };
 }
 
-/** Who votes, in words: both halves where two configurations are in force. */
+/** Lists a Region's voters and learners, with both configurations during joint consensus. */
 function memberFacts({ region, status }: PeerDetail): InspectionFact[] {
   const { config } = status;
   const names = (ids: readonly number[]): Phrase =>
@@ -156,7 +156,7 @@ function progressFacts({ region, peer, status }: PeerDetail): InspectionFact[] {
     });
 }
 
-/** From whom each replica gets entries, where some pass them on. */
+/** Lists the store from which each replica gets its entries; empty unless follower replication is on. */
 function relayFacts({ region, peer, status }: PeerDetail, run: Run): InspectionFact[] {
   if (run.scenario.config.replication.mode === 'leader') return [];
   const storeOf = (id: number): number => region.peers.find((each) => each.id === id)?.storeId ?? 0;
@@ -165,7 +165,7 @@ function relayFacts({ region, peer, status }: PeerDetail, run: Run): InspectionF
     .map((pr) => fact('getsEntries', verbatim(`store ${storeOf(pr.id)}`), sourceOf(pr, storeOf(pr.agent))));
 }
 
-/** From whom a follower gets its entries. `agentStore` is the store of its agent, if it has one. */
+/** Describes where a follower gets its entries. `agentStore` is the store of its agent, if it has one. */
 function sourceOf(
   { state, agent, direct }: PeerDetail['status']['progress'][number],
   agentStore: StoreId,
@@ -182,7 +182,7 @@ function voteFacts({ region, status }: PeerDetail): InspectionFact[] {
   });
 }
 
-/** `leads` comes from the frame: what a dead store had in memory still says that it leads. */
+/** Lists a peer's details. `leads` comes from the frame, because a dead store's leftover state may still say that it leads. */
 function detailFacts(detail: PeerDetail, leads: boolean): InspectionFact[] {
   const facts = [
     fact('epoch', 'confVer', detail.region.epoch.confVer, 'RegionEpoch'),
@@ -205,7 +205,7 @@ function detailFacts(detail: PeerDetail, leads: boolean): InspectionFact[] {
   return facts;
 }
 
-/** Why PD leaves the Region as it is. */
+/** Lists why each of PD's checkers leaves the Region unchanged. */
 function idleFacts(id: RegionId, { world }: Run): InspectionFact[] {
   return pdOf(world)
     .state.idleAbout(id, world.now)
@@ -237,14 +237,14 @@ function regionFacts(row: RegionRow): InspectionFact[] {
   return facts;
 }
 
-/** By the kind of lock: the group of the fact, and its term in the glossary. */
+/** For each kind of lock: the inspector group that lists it, and its term in the glossary. */
 const IN_FLIGHT = {
   memory: ['memoryLocks', 'memory lock'],
   transaction: ['transactionLocks', 'start ts'],
   none: ['unappliedWrites', 'resolved ts'],
 } as const;
 
-/** The group as its leader has it, and the term and vote of each replica. */
+/** Lists the Raft group's state as its leader sees it, and each replica's term and vote. */
 function raftFacts(row: RegionRow, details: readonly Detail[], run: Run): InspectionFact[] {
   const facts: InspectionFact[] = [];
   const leader = details.find(({ store }) => store === row.leader);

@@ -9,19 +9,19 @@ import type { Message } from '../../sim/actor.ts';
 import type { CdcEventBatch, CdcTxnRow } from '../../systems/tikv/msg.ts';
 import { fact, label, verbatim } from './inspection.ts';
 
-/** Rows shown of one message; the rest is counted. */
+/** The most rows shown of one message; the rest are only counted. */
 const SHOWN_MAX = 12;
 const VALUE_CHARS_MAX = 40;
 const BYTES_MAX = 48;
 
-/** A message of an event feed that carries rows. */
+/** Returns the message as an event feed's batch if it carries rows; otherwise null. */
 export function rowsOf(message: Message): CdcEventBatch | null {
   if (message.kind !== 'cdc.events') return null;
   const batch = message as CdcEventBatch;
   return batch.rows.length + (batch.txns?.length ?? 0) > 0 ? batch : null;
 }
 
-/** What each row says; of a transaction also what the key was before. */
+/** Describes each row of a batch for the inspector, including the old value of a transaction's row. */
 export function rowFacts({ rows, txns = [] }: CdcEventBatch, catalogue = ACCOUNTS_ONLY): InspectionFact[] {
   const facts: InspectionFact[] = [];
   for (const { key, value, ts } of rows.slice(0, SHOWN_MAX))
@@ -44,13 +44,13 @@ function txnFacts(
   facts.push(
     fact(group, 'value', valueWords(key, value)),
     fact(group, 'oldValue', oldValue === null ? label('noOldValue') : valueWords(key, oldValue)),
-    // A lock has no commit ts yet. Its row will get the schema that is the newest by then.
+    // A prewrite's lock has no commit ts yet. Its row will be decoded with the newest schema at its commit, so use the newest now.
     ...mountingFacts(group, key, value, phase === 'prewrite' ? TS_MAX : commitTs - 1, catalogue),
   );
   return facts;
 }
 
-/** A row's bytes, the schema that a capture chooses for it, and the cells that result. */
+/** Lists a row's bytes, the schema that a capture chooses for it, and the resulting cells. */
 function mountingFacts(
   group: Statement,
   key: string,

@@ -43,7 +43,7 @@ export function pdFacts(process: Process, { world }: Run): InspectionFact[] {
   ];
 }
 
-/** The GC safe point and the services' safe points, which it may not pass. Only a leading PD knows them. */
+/** Lists the GC safe point, and the services' safe points that it may not pass. Empty unless this PD member leads. */
 export function gcFacts(process: Process, world: World): InspectionFact[] {
   const pd = pdOf(world, process.id);
   if (process.health === 'down' || !pd.leading) return [];
@@ -86,7 +86,10 @@ export function consumerFacts({ id }: Process, run: Run): InspectionFact[] {
   ];
 }
 
-/** A compute node shows the views that it runs, the coordinator where each view runs, the front end its statement. */
+/**
+ * The inspector's facts for a streaming process: a compute node's views, the meta node's placement of views, or the front end's running
+ * statement.
+ */
 export function streamFacts({ id, kind }: Process, run: Run): InspectionFact[] {
   const row = frameOf(run).streams.find(({ processes }) => processes.some((each) => each.id === id));
   if (row === undefined) return [];

@@ -10,7 +10,7 @@ import { hasDisk, storeActor } from '../servers/stores.ts';
 import { fact, label, realFacts, verbatim } from './inspection.ts';
 import { offer } from './offer.ts';
 
-/** Regions named at most: the first ones tell why. */
+/** The most Regions for which the inspector explains why they are still on a leaving store. The first few are enough. */
 const REGIONS_MAX = 5;
 
 export function storeFacts(process: Process, run: Run): InspectionFact[] {
@@ -30,14 +30,14 @@ export function storeFacts(process: Process, run: Run): InspectionFact[] {
   ];
 }
 
-/** How far a store's clock or cache stands behind (or ahead of) what PD would grant now, by the physical parts. */
+/** Formats how far a store's clock or cache is behind the timestamp that PD would grant now, by physical time. Negative if it is ahead. */
 function behind(clockTs: Ts, run: Run): string {
   const pdTs = pdOf(run.world).status().tso;
   if (clockTs === TS_ZERO || pdTs === TS_ZERO) return '—';
   return `${physicalMs(pdTs) - physicalMs(clockTs)} ms`;
 }
 
-/** How a store stands with PD, and what keeps one that is leaving. */
+/** Lists a store's state in PD, and what keeps a leaving store from being emptied. */
 function standingFacts(process: Process, { world, scenario }: Run): InspectionFact[] {
   const { store } = storeActor(process).status(world.now);
   if (store.cluster !== 'upstream') return [];

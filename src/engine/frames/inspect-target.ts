@@ -6,10 +6,10 @@ import { brokerActor, objectStoreActor, sqlServerActor } from '../servers/target
 import { undoSqlOf } from '../recovery/index.ts';
 import { fact, verbatim } from './inspection.ts';
 
-/** Messages of a partition that are shown: the newest ones. */
+/** How many of a partition's newest messages, or of a target's transactions, the inspector shows. */
 const SHOWN_MAX = 12;
 const LETTERS_MAX = 600;
-/** Rows of a table that are shown. */
+/** The most rows of a table that the inspector shows. */
 const ROWS_MAX = 50;
 
 /** The newest messages of each partition. */
@@ -26,13 +26,13 @@ export function brokerFacts(process: Process): InspectionFact[] {
   return facts;
 }
 
-/** Every file, with how it begins. */
+/** Lists every file in an object store, with the start of its content. */
 export function objectStoreFacts(process: Process): InspectionFact[] {
   const store = objectStoreActor(process);
   return store.paths().map((path) => fact('files', verbatim(path), printable(store.bodyOf(path) ?? '')));
 }
 
-/** The newest transactions as they were written, and the rows that they led to. */
+/** Lists a database's newest transactions as SQL, and its current rows. */
 export function sqlServerFacts(process: Process): InspectionFact[] {
   const server = sqlServerActor(process);
   const from = Math.max(0, server.log.length - SHOWN_MAX);
@@ -76,7 +76,7 @@ export function undoFacts(process: Process): InspectionFact[] {
   return txns.map((statements, i) => fact('transactions', verbatim(i + 1), printable(statements)));
 }
 
-/** Lengths of frames and the like are no letters; lines stay lines. */
+/** Makes bytes printable: replaces control characters such as length prefixes with `·`, keeps line breaks, and shortens long text. */
 function printable(bytes: string): string {
   let out = '';
   for (const letter of bytes.slice(0, LETTERS_MAX)) {

@@ -3,7 +3,7 @@ import { SERVERS } from '../../model/servers.ts';
 import type { Engine } from '../api.ts';
 import { engineOf, scripted, storyOf } from '../testing.ts';
 
-/** Between them, these stories have every kind of process, and send most kinds of message within so many events. */
+/** Stories that together have every kind of process, each with the number of events within which it sends most kinds of message. */
 const STORIES = {
   'nemesis-streaming': 9_000,
   'hlc-split': 1_400,

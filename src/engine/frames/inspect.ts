@@ -29,7 +29,7 @@ import type { World } from '../../sim/world.ts';
 import { ruleOn } from '../../model/config.ts';
 import { R_GC_SAFEPOINT } from '../../systems/ticdc/index.ts';
 
-/** Full detail of one thing; null when there is no such thing (any more). */
+/** Returns the inspector's details of one entity; null if it does not exist, or no longer does. */
 export function inspect(ref: EntityRef, run: Run): Inspection | null {
   const colon = ref.indexOf(':');
   const kind = ref.slice(0, colon);
@@ -137,7 +137,7 @@ function inspectChangefeed(id: string, run: Run): Inspection | null {
   return {
     ref: `changefeed:${id}`,
     title: `Changefeed ${id}`,
-    // What holds it stands below, cause by cause.
+    // The subtitle omits what delays the changefeed, because the facts list that cause by cause.
     subtitle: ['inspect.changefeed', state, row.spans.length],
     facts,
     log: null,

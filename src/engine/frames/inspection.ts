@@ -2,7 +2,10 @@ import type { InspectionFact } from '../../model/inspection.ts';
 import type { Phrase, Statement } from '../../model/words/index.ts';
 import type { Label } from '../../model/words/inspection.ts';
 
-/** A group or a name is the id of a label, or a statement. `term` is the glossary entry that explains the name. */
+/**
+ * Builds one line of the inspector. `group` and `name` are each a label's id or a statement. `term` is the glossary entry that explains the
+ * name.
+ */
 export function fact(
   group: Label | Statement,
   name: Label | Statement,
@@ -21,10 +24,10 @@ export const label = (id: Label): Statement => ['inspect.label', id];
 
 export const yesOrNo = (isSo: boolean): Statement => label(isSo ? 'yes' : 'no');
 
-/** A name that is data, such as a key or a path, and the same in every language. */
+/** Wraps a name that is data, such as a key or a path, and so is the same in every language. */
 export const verbatim = (text: string | number): Statement => ['inspect.verbatim', String(text)];
 
-/** What a store or Region is in the real cluster that the document was made of. */
+/** Lists what a store or Region corresponds to in the imported cluster: its real id, and how many it represents. */
 export function realFacts(
   spec: { readonly realId?: number; readonly standsFor?: number } = {},
 ): InspectionFact[] {

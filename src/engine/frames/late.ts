@@ -13,12 +13,15 @@ import type { Present } from '../causes/present.ts';
 import { regionLeadership } from '../causes/region.ts';
 import { ofResolvedTs } from '../causes/resolved-ts.ts';
 
-/** Marks what is late in the rows of a frame, so that no picture needs a threshold of its own. */
+/** Flags what is late in the rows of a frame, so that the page needs no thresholds of its own. */
 
-/** The page draws few Lines, and a dead store can make thousands of Regions late. */
+/** The most Regions that get a cause in one frame. The page draws only a few, and a dead store can make thousands of Regions late. */
 const CAUSES_MAX = 32;
 
-/** A Region that nobody has subscribed has no resolved ts. It is late if the changefeed that covers it waits. */
+/**
+ * Flags the late Regions, and adds their causes. A Region without subscribers has no resolved ts, and is late if the changefeed that covers
+ * it waits.
+ */
 export function markRegions(
   rows: readonly RegionRow[],
   coveringCause: (row: RegionRow) => Cause | null,
@@ -50,7 +53,7 @@ export function markChangefeeds(
     if (cause === undefined) return row;
     return {
       ...row,
-      // The owner takes a statement for running as soon as it has sent it.
+      // The owner considers a DDL statement running once it is sent. Do not show it as running while it is blocked.
       ...(row.ddl !== undefined &&
         isDeadEnd(cause) &&
         linkOf(cause, 'via.ddl') !== undefined && {

@@ -76,7 +76,7 @@ test('series, marks and captions follow the run', () => {
   });
   engine.seek(1_400 * MS);
   expect(engine.caption().caption).toBe('Three answers.');
-  // The timeline and the chart stay whole.
+  // The timeline and the chart still cover the whole run.
   expect(engine.marks().filter((mark) => mark.kind === 'command')).toHaveLength(2);
   expect(engine.series(0, 3 * S, 15).t.length).toBe(15);
 });

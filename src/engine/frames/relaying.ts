@@ -24,7 +24,7 @@ export function relayingRowOf(world: World, { id, leader, stores }: RegionRow): 
   return { zones: leader === 0 ? [] : storeOf(world, leader).zoneTable(id), messages, reads };
 }
 
-/** An agent sends its appends in the leader's name. */
+/** True for a broadcast to an agent, or for an append that an agent sends in the leader's name. */
 function isRelayed({ message: { type, entries }, fromStore }: RegionRaftMessage, sender: number): boolean {
   return type === 'MsgBroadcast' || (type === 'MsgApp' && fromStore !== sender && entries.length > 0);
 }

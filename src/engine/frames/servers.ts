@@ -18,13 +18,13 @@ import { storeFacts } from './inspect-store.ts';
 import { brokerFacts, objectStoreFacts, sqlServerFacts, undoFacts } from './inspect-target.ts';
 
 interface ServerStatus {
-  /** What the inspector shows, besides the facts that every process has. */
+  /** Returns what the inspector shows for this kind of server, besides the facts that every process has. */
   readonly facts: (process: Process, run: Run) => InspectionFact[];
-  /** What `--sink-out` saves in the server's folder; null when it has nothing to save. */
+  /** Returns the files that `--sink-out` saves in the server's folder; null if this kind of server has none. */
   readonly files: ((process: Process) => WrittenFile[]) | null;
 }
 
-/** What each kind of server shows of itself. */
+/** The inspector facts and exported files of each kind of server. */
 export const SERVER_STATUSES: Readonly<Record<ProcessKind, ServerStatus>> = {
   client: { facts: clientFacts, files: null },
   pd: { facts: pdFacts, files: null },
@@ -41,7 +41,7 @@ export const SERVER_STATUSES: Readonly<Record<ProcessKind, ServerStatus>> = {
   'stream-frontend': { facts: streamFacts, files: null },
 };
 
-/** The files of all servers, in one folder for each. Every path is made safe here. */
+/** Returns the files of all servers, in one folder per server. Every path is made safe here. */
 export function writtenIn(world: World): readonly WrittenFile[] {
   return [...world.allProcesses()].flatMap((process) =>
     (SERVER_STATUSES[process.kind].files?.(process) ?? []).map(({ path, text }) => ({

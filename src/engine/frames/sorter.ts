@@ -15,7 +15,10 @@ import { tablesRow } from './frame.ts';
 
 type Table = NonNullable<ReturnType<CaptureActor['tableAt']>>;
 
-/** What the capture cannot know: the rows that are on their way to it. And those that its sink has written. */
+/**
+ * Selects the trace records that the sorter view needs besides the capture's state: rows still on their way to it, and rows that its sink
+ * has written.
+ */
 export const SORTER_FILTER: Omit<TraceFilter, 'before'> = {
   kinds: ['txn.commit-proposed', 'raw.proposed', 'sink.wrote'],
   limit: 4_000,
@@ -27,9 +30,12 @@ export const SORTER_FILTER: Omit<TraceFilter, 'before'> = {
 const LINES_MAX = 12;
 const SENT_MAX = 2;
 const VALUE_CHARS = 32;
-/** A transaction with more rows is counted by Region. */
+/** A transaction with more rows than this is shown as a count per Region. */
 const ROWS_MAX = 4;
-/** Any other reason is why the watermark is no higher. Rows below it then leave with the next flush. */
+/**
+ * Matches the reasons that keep rows below the watermark in the sorter. Any other reason only limits the watermark, and rows below it leave
+ * with the next flush.
+ */
 const HOLDS_ROWS = /^held\.(table-|sink-|rows-|redo|syncpoint)/;
 
 interface Change extends ReadableChange {
@@ -37,7 +43,7 @@ interface Change extends ReadableChange {
   readonly state: SorterRow['state'] | 'written';
 }
 
-/** The sorter of the span that has a user key. `trace` answers {@link SORTER_FILTER}. */
+/** Returns the sorter view of the span that contains the user key `key`. `trace` is the result of {@link SORTER_FILTER}. */
 export function sorterViewOf(
   run: Run,
   changefeed: ChangefeedId,
@@ -75,7 +81,7 @@ export function sorterViewOf(
   const streamOf = (change: Change) =>
     streams.findIndex((stream) => rangeContains(stream, encodeRawKey(change.key)));
   const changes = changesOf(table, trace);
-  // A proposal that its Region's resolved ts has passed without it was never committed.
+  // Hide a proposal that its Region's resolved ts has passed without delivering it: it was never committed.
   const above = byCommit(
     changes
       .filter(
@@ -93,7 +99,7 @@ export function sorterViewOf(
   const held = ready > 0 && by !== undefined && HOLDS_ROWS.test(by[0]) ? { rows: ready, by } : null;
   const isSql = /^(mysql|tidb)/.test(table.sinkUri);
   const catalogue = tablesRow(run)?.catalogue;
-  // A workload's value begins with its key.
+  // A workload's value begins with its key, which is stripped here.
   const textOf = (change: Change) =>
     (isSql ? shortSql(change, catalogue) : null) ??
     `${change.key} = ${(change.value ?? '∅').replace(`${change.key}=`, '').slice(0, VALUE_CHARS)}`;
@@ -116,7 +122,10 @@ export function sorterViewOf(
   };
 }
 
-/** During a move two captures have the span, and a frozen one may not know that it has lost it. */
+/**
+ * Returns the capture that best represents the span at `key`. During a move two captures have the span, and a paused one may not know that
+ * it has lost it.
+ */
 function holderOf(world: World, changefeed: ChangefeedId, key: string) {
   return captures(world, changefeed)
     .flatMap((process) => {
@@ -131,7 +140,7 @@ function holderOf(world: World, changefeed: ChangefeedId, key: string) {
     .sort((a, b) => b.rank - a.rank || b.table.checkpoint - a.table.checkpoint)[0];
 }
 
-/** The span's recent changes, each with where it is. Those that the sink is writing count as `coming`. */
+/** Returns the span's recent changes, each with its stage in the pipeline. Changes that the sink is writing count as `coming`. */
 function changesOf(table: Table, { records, matched, oldestKept }: TraceWindow): Change[] {
   const changes = new Map<string, Change>();
   const values = new Map<string, string | null>();

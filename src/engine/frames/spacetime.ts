@@ -10,17 +10,17 @@ import type { World } from '../../sim/world.ts';
 import { familyOf, labelOf, partFor, regionOf, shapeOf } from '../servers/flights.ts';
 import type { Run } from '../run/run.ts';
 
-/** More than this nobody can read, and a diagram of it would take long to send. */
+/** The most items in a space-time diagram. More would be unreadable, and slow to send to the page. */
 export const SPACETIME_ITEMS_MAX = 12_000;
 
-/** How messages are written down. */
+/** Options for how a space-time diagram describes messages. */
 export interface MessageView {
-  /** A batch of Raft messages that has one for this Region is written down as that message. */
+  /** A Raft batch that contains a message for this Region is shown as that message. */
   readonly region: RegionId;
   readonly contentOf?: ((message: Message) => MessageContent) | undefined;
 }
 
-/** What is worth a mark on a line: turns of the story, not its every step. */
+/** The kinds of record that get a mark on a process's line in the space-time diagram: the turning points, not every step. */
 const NOTABLE: ReadonlySet<TraceKind> = new Set<TraceKind>([
   'process.started',
   'process.crashed',
@@ -61,8 +61,8 @@ const NOTABLE: ReadonlySet<TraceKind> = new Set<TraceKind>([
 ]);
 
 /**
- * Handles everything in `[from, to]` up to the moment `known` again on `run`, a copy that stands before `from` and is given up afterwards, and
- * writes down what it handles.
+ * Replays `[from, to]`, but not beyond `known`, and returns the handled items as a space-time diagram. `run` must be a disposable copy that
+ * is before `from`.
  */
 export function spaceTimeOf(
   run: Run,
@@ -105,7 +105,7 @@ export function handleNext(run: Run, note: (item: Item, prospect: Prospect) => v
   const prospect = next?.type === 'deliver' ? world.prospect(next) : 'arrives';
   const { handled } = world;
   if (!run.step()) return false;
-  // A message that waits is handled again when it arrives or is lost.
+  // Skip a message that has to wait: it is handled again when it arrives or is lost.
   if (next !== null && world.handled > handled && prospect !== 'waits') note(next, prospect);
   return true;
 }

@@ -45,7 +45,7 @@ test('the shortest election timer runs out at the moment that it names', () => {
   expect(engine.frame().rounds).toMatchObject([{ what: 'vote', region: 6, term: 7, ended: { isWon: true } }]);
 });
 
-// A question mark: the asker does not have that answer.
+// A question mark means that the asking replica has not received that answer.
 test.each([
   ['incomplete-log', 3_200, 'vote at 3: 1 log?, 2 log, 3 yes'],
   ['lonely-candidate', 6_000, 'pre-vote at 3: 3 yes'],

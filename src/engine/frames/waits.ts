@@ -17,7 +17,7 @@ import { etcdLeases } from '../servers/etcd.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
 
-/** What the cluster waits for at this moment (`model/waits.ts`). */
+/** Returns the timers and quorum rounds that the cluster waits for at this moment (`model/waits.ts`). */
 export function waitRows(
   run: Run,
   regions: readonly RegionRow[],
@@ -37,7 +37,10 @@ export function waitRows(
   };
 }
 
-/** Both parties are shown as soon as one has missed a renewal: which of them runs out first is the point. */
+/**
+ * Returns the lease timers of etcd sessions. Both etcd's and the holder's are shown as soon as one has missed a renewal, since what matters
+ * is which expires first.
+ */
 function sessionTimers(world: World): TimerRow[] {
   const etcd = etcdLeases(world);
   const newest = new Map<ProcessId, Lease>(etcd.leases.map((lease) => [lease.owner, lease]));
@@ -45,10 +48,10 @@ function sessionTimers(world: World): TimerRow[] {
   for (const [of, { id, ttlUs, expiresAtUs }] of newest) {
     const ends = new Map<ProcessId, number>();
     if (etcd.counter !== null) ends.set(etcd.counter, expiresAtUs);
-    // Where PD's leader is etcd's too, its own view is the one that ends first.
+    // If PD's leader is also etcd's, its own deadline as the holder replaces etcd's, because it ends first.
     const ownUs = ownEndUs(world, of, id);
     if (ownUs !== null) ends.set(of, ownUs);
-    // Holders renew after a third of the TTL.
+    // Holders renew their lease after a third of the TTL.
     const lateUs = world.now + (ttlUs * 2) / 3 - LONG_WAIT_US;
     if ([...ends.values()].every((endUs) => endUs >= lateUs)) continue;
     for (const [owner, endUs] of ends) {
@@ -70,7 +73,7 @@ function downTimers(world: World, stores: readonly Process[]): TimerRow[] {
   });
 }
 
-/** Null when the holder is down, or has given that lease up. */
+/** When a lease ends according to its holder; null if the holder is down or has given the lease up. */
 function ownEndUs(world: World, holder: ProcessId, lease: number): number | null {
   const process = world.process(holder);
   if (process.health === 'down') return null;
@@ -78,7 +81,7 @@ function ownEndUs(world: World, holder: ProcessId, lease: number): number | null
   return process.kind === 'pd' ? pdOf(world, holder).leaseEndUs(lease) : null;
 }
 
-/** Locks that a client has run into, or that hold a resolved ts. */
+/** Returns the TTL timers of the locks that block a client or hold a resolved ts back. */
 function lockTimers(
   { world, watch }: Run,
   regions: readonly RegionRow[],
@@ -100,7 +103,7 @@ function lockTimers(
     const found = ageUs < LONG_WAIT_US ? null : find(of, startTs);
     if (found === null) continue;
     const { owner, region, lock } = found;
-    // A client that is alive extends only the TTL of its primary.
+    // Use the TTL of the primary lock, the only one that a live client extends.
     const fullUs = (find(decodeRawKey(lock.primary), startTs)?.lock ?? lock).ttlMs * US_PER_MS;
     rows.push({ what: 'lock', owner, of, region, leftUs: Math.max(0, fullUs - ageUs), fullUs });
   }

@@ -6,7 +6,7 @@ import { Watch } from '../run/watch.ts';
 import { buildWorld } from '../servers/build.ts';
 import { storyOf } from '../testing.ts';
 
-/** The fingerprints of `npm test`. `tests/stories/play.test.ts` checks and records those of all stories. */
+/** Checks the fingerprints of the stories that `npm test` covers. `tests/stories/play.test.ts` checks and records those of all stories. */
 test.each(THOROUGH)('%s has its fingerprint, even when it goes on in clones', (id) => {
   const scenario = storyOf(id);
   const untilUs = GOLDEN_MS * US_PER_MS;
@@ -16,7 +16,7 @@ test.each(THOROUGH)('%s has its fingerprint, even when it goes on in clones', (i
   for (const stop of [0.1, 0.4, 0.9]) {
     run.advance(Math.floor(untilUs * stop), Infinity);
     const copy = run.clone();
-    // The original goes astray; the copy must not notice.
+    // Advance the original further, which must not affect the copy.
     run.advance(Math.floor(untilUs * stop) + 50_000, Infinity);
     run = copy;
   }

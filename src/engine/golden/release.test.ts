@@ -5,7 +5,7 @@ import { GOLDEN_DIGEST, isReleaseName, RELEASE, RELEASED, VERSION } from '../../
 
 const readJson = (file: string): unknown => JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
 
-/** Of the parsed files, so that a checkout's line endings do not count. */
+/** Hashes the golden files after parsing them, so that a checkout's line endings do not matter. */
 function goldenDigest(): string {
   const hash = createHash('sha256');
   const files = readdirSync(new URL('.', import.meta.url)).filter((name) => name.endsWith('.json'));

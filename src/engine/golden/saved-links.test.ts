@@ -5,9 +5,9 @@ import { decodeLink } from '../../scenario/link/codec.ts';
 import { engineOf } from '../testing.ts';
 
 /**
- * Links that were saved with 0.1.0, and what their runs came to then. A better model may move a message or a timestamp in them, so
- * their fingerprints change; what they were sent for must not, unless a change means it: then `UPDATE_GOLDEN=1 npx vitest run
- * src/engine/golden` writes them anew.
+ * A link that was saved with 0.1.0, and its run's outcome then. A better model may move a message or a timestamp, which changes the
+ * fingerprint. The outcome must stay, unless a change intends otherwise: then `UPDATE_GOLDEN=1 npx vitest run src/engine/golden` records it
+ * again.
  */
 interface Saved {
   readonly link: string;
@@ -15,10 +15,10 @@ interface Saved {
 }
 
 interface Outcome {
-  /** Checks. */
+  /** The ids of the violated checks. */
   readonly violated: readonly string[];
   readonly operations: object;
-  /** Store by Region, 0 for none. */
+  /** The store of each Region's leader; 0 for none. */
   readonly leaders: Readonly<Record<string, number>>;
   readonly downstream: object | null;
 }

@@ -5,13 +5,13 @@ import { partOf } from '../../../tests/matrix.ts';
 
 let words = 0;
 
-// Every sentence is another one each time it is said.
+// Make every statement format to a different text on each call.
 vi.mock(import('../../model/words/statement.ts'), async (original) => {
   const other = () => `other words ${words++}`;
   return { ...(await original()), put: other, putChain: other };
 });
 
-/** Stories with refusals, violations, faults, transactions and a changefeed between them. */
+/** These stories together have refusals, violations, faults, transactions and a changefeed. */
 test.each(partOf(['first-light', 'txn-bank', 'owner-switch', 'nemesis-tikv', 'rawkv-case-3-1-split']))(
   '%s has the same fingerprint in other words',
   (id) => {

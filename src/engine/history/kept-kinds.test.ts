@@ -13,7 +13,7 @@ function asked(engine: Engine, before: number, kinds: readonly TraceKind[]): rea
 
 test('turning points are known from the beginning, however long the run and wherever the cursor stands', () => {
   const scenario = must(libraryDoc('first-light'), 'the story');
-  // So few records are kept that the beginning would have to be replayed.
+  // Keep so few records that the beginning would have to be replayed.
   const engine = createEngine(scenario, { history: true, recordsMax: 500 });
   if (!engine.ok) throw new Error(engine.error);
   const all: TraceRecord[] = [];
@@ -34,7 +34,7 @@ test('turning points are known from the beginning, however long the run and wher
   expect(asked(engine.value, 12e6, KINDS)).toEqual(all);
   engine.value.seek(5e6);
   expect(asked(engine.value, 5e6, KINDS)).toEqual(all.filter(({ at }) => at <= 5e6));
-  // Acting there begins another future.
+  // Acting in the past begins a different future.
   expect(engine.value.act({ do: 'kill', process: 'store-1' }).ok).toBe(true);
   engine.value.advance(5e6 + 1);
   const after = asked(engine.value, 12e6, KINDS).filter(({ at }) => at >= 5e6);

@@ -17,7 +17,7 @@ test('entries of many keyframes come back in any order, and take little because 
   const count = 2_000;
   for (let index = 0; index < count; index++) {
     expect(kept.add(entryOf(index), 0)).toBe(index);
-    // Blocks of all lengths, and now and then nothing between two keyframes.
+    // Seal blocks of many lengths, and sometimes with no record between two keyframes.
     if (index % 40 === index % 7) kept.seal();
     if (index % 100 === 0) kept.seal();
   }

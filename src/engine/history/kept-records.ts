@@ -12,47 +12,53 @@ import type { CdcRow } from '../../systems/tikv/msg.ts';
 
 const ENTRY_FIELDS: readonly (keyof Entry)[] = ['term', 'index', 'type', 'data', 'conf'];
 const ROW_FIELDS: readonly (keyof CdcRow)[] = ['key', 'value', 'ts'];
-/** What is kept apart: log entries and rows of changes, by their fields in the order of their making. */
+/**
+ * The kinds of object that are stored apart from keyframes, log entries and CDC rows, each identified by its field names in order of
+ * creation.
+ */
 export const RECORD_KINDS: readonly (readonly string[])[] = [ENTRY_FIELDS, ROW_FIELDS];
 const ENTRY = 0;
 const ROW_OF_CHANGES = 1;
-/** Of what has none; nobody asks for it. */
+/** The placeholder term of a record that is not a log entry. It is never read. */
 const NO_TERM = -1;
 
-/** Blocks that stay unpacked: what is read once is mostly read again. */
+/** How many blocks stay unpacked, since a block that is read once is usually read again. */
 const UNPACKED_MAX = 16;
-/** Several peers ask for the same entry: of so many numbers in a row each is one object. */
+/**
+ * The size of the cache of record objects. Several peers ask for the same entry, and within this many consecutive ids they get the same
+ * object.
+ */
 const AT_HAND = 8_192;
-/** Blocks in a row of which all but the first are differences from the first. */
+/** The number of consecutive blocks in a group. All but the first are stored as deltas from the first. */
 const ROW = 16;
 const NO_STARTS = new Uint32Array(0);
 
-/** Records that came between two keyframes. */
+/** The packed log entries and rows that were added between two keyframes. */
 interface Block {
   readonly first: number;
-  /** The block that it is written down as a difference from: records of one run are alike. Null: it stands for itself. */
+  /** The block that this one is a delta from, since the records of one run are alike; null if it is stored in full. */
   readonly base: Block | null;
   readonly packed: Packed;
-  /** Terms of entries: a log asks for them, but seldom for more. A number: of all of them. */
+  /** The terms of the block's entries, kept unpacked because a log often asks for nothing else. A single number if all terms are equal. */
   readonly terms: number | Uint8Array | Int32Array;
 }
 
 interface Unpacked {
   readonly room: ScratchBuffer;
   readonly block: Sections;
-  /** Where each record begins; there may be more places than records. */
+  /** The offset of each record in the block. The array may be longer than the number of records. */
   readonly starts: Uint32Array;
 }
 
 /**
- * Log entries and rows of all keyframes, each once and packed: a log keeps some hundreds of them for seconds, three peers have
- * the same ones, what they say waits in sorters, and of those in a keyframe a replay reads the newest only. So they are
- * unpacked when somebody asks.
+ * Stores the log entries and CDC rows of all keyframes, each once and packed. They recur: a log keeps hundreds of entries for seconds,
+ * three peers have the same ones, and their data waits in sorters. A replay reads only the newest of a keyframe's, so they are unpacked on
+ * demand.
  */
 export class KeptRecords implements Records {
   private readonly blocks: Block[] = [];
   private readonly unpacked = new Map<Block, Unpacked>();
-  /** By the end of their numbers. */
+  /** A cache of record objects, indexed by id modulo its size. */
   private readonly atHand: (KeptEntry | KeptRow | null)[] = Array.from({ length: AT_HAND }, () => null);
   private fresh: Uint8Array[] = [];
   private freshTerms: number[] = [];
@@ -61,7 +67,7 @@ export class KeptRecords implements Records {
   private codec: GraphCodec | null = null;
   private readonly packer = new Packer();
 
-  /** The codec that writes states also writes records. */
+  /** Sets the codec for records, which is the one that encodes the keyframes. */
   writtenBy(codec: GraphCodec): void {
     this.codec = codec;
   }
@@ -89,13 +95,13 @@ export class KeptRecords implements Records {
     return object instanceof Kept && object.keeper === this ? object : null;
   }
 
-  /** What was read is made again when somebody asks for it. */
+  /** Clears the caches of unpacked records, which are rebuilt on demand. */
   forgetRead(): void {
     this.atHand.fill(null);
     this.unpacked.clear();
   }
 
-  /** Packs those added since the last time. */
+  /** Packs the records added since the last call into a new block. */
   seal(): void {
     const { fresh } = this;
     if (fresh.length === 0) return;
@@ -154,7 +160,7 @@ export class KeptRecords implements Records {
     return unpacked;
   }
 
-  /** When enough are unpacked: the place of one is taken by the next. */
+  /** If the cache of unpacked blocks is full, removes the oldest and returns it, so that its buffers can be reused. */
   private giveUpOldest(): Unpacked | null {
     if (this.unpacked.size < UNPACKED_MAX) return null;
     for (const [block, unpacked] of this.unpacked) {
@@ -165,7 +171,7 @@ export class KeptRecords implements Records {
   }
 }
 
-/** The lengths of all records come first. `starts`: whose room is used when it is large enough. */
+/** Returns the offset of each record in a block, which begins with the lengths of all its records. Reuses `starts` if it is large enough. */
 function startsIn(block: Uint8Array, starts: Uint32Array): Uint32Array {
   const reader = new ByteReader(block);
   const count = reader.varint();
@@ -179,7 +185,7 @@ function startsIn(block: Uint8Array, starts: Uint32Array): Uint32Array {
   return places;
 }
 
-/** A record of a keyframe; its contents are unpacked when somebody looks. */
+/** A log entry or row of a keyframe, whose contents are unpacked on first access. */
 abstract class Kept<T extends object = object> {
   private read: T | null = null;
 
@@ -240,7 +246,7 @@ class KeptRow extends Kept<CdcRow> implements CdcRow {
   }
 }
 
-/** Terms ≥ 0, or none. */
+/** Stores a block's terms compactly. Each is at least 0, or `NO_TERM`. */
 function inFewBytes(terms: readonly number[]): Block['terms'] {
   const first = terms.find((term) => term !== NO_TERM) ?? 0;
   if (terms.every((term) => term === first || term === NO_TERM)) return first;

@@ -3,7 +3,7 @@ import { Rng } from '../../base/rng.ts';
 import { oneSection } from '../../base/sections.ts';
 import { PackedStates } from './packed-states.ts';
 
-/** A state that changes a little from one moment to the next. */
+/** Yields states that each differ a little from the one before. */
 function* moments(rng: Rng): Generator<Uint8Array, never> {
   let bytes = Uint8Array.from({ length: 3_000 }, () => rng.below(256));
   for (;;) {
@@ -41,7 +41,7 @@ test('each state comes back, whichever others are dropped or forgotten meanwhile
   }
   expect(twin.length).toBeGreaterThan(400);
   expect(states.bytes).toBe(states.all.reduce((sum, { packed }) => sum + packed.bytes.length, 0));
-  // Far less than all of them whole, and only a few stand for themselves.
+  // The states take far less than they would in full, and only a few are stored in full.
   expect(states.bytes).toBeLessThan(twin.length * 400);
   expect(states.all.filter(({ base }) => base === null).length).toBeLessThan(10);
 });

@@ -12,21 +12,20 @@ import { NO_SECTIONS } from '../../base/sections.ts';
 const GROUP_SIZE = 1_024;
 const ANCHOR_EVERY = 16;
 
-/** A state in few bytes, and what is known of it without reading it. */
+/** A compressed state, with metadata (`about`) that can be read without unpacking it. */
 export interface PackedState<About> {
   readonly about: About;
-  /** The state it is written down as a difference from; null: it stands for itself. */
+  /** The state that this one is a delta from; null if it is stored in full. */
   base: PackedState<About> | null;
   packed: Packed;
-  /** Its index in its group. It does not change when other states are dropped. */
+  /** The state's index in its group. It does not change when other states are dropped. */
   readonly place: number;
 }
 
 /**
- * Something at many of its moments, as bytes, oldest first. Two moments of one run differ in little, so most are the difference
- * from another.
+ * A sequence of serialised states, oldest first. Two states of one run differ little, so most are stored as a delta from another.
  *
- *     ■──▶□   □──▶□   □──▶□   □──▶□   □──▶ …   □──▶ …   ■        ■ whole   □ difference
+ *     ■──▶□   □──▶□   □──▶□   □──▶□   □──▶ …   □──▶ …   ■        ■ in full   □ delta
  *     ├──────▶┘       ├──────▶┘               │
  *     ├──────────────▶┘                       │
  *     └──────────────────────────────────────▶┘
@@ -34,14 +33,14 @@ export interface PackedState<About> {
 export class PackedStates<About> {
   private readonly kept: PackedState<About>[] = [];
   private packedBytes = 0;
-  /** The one unpacked last: who reads stays near, and the next one is written down as a difference from it. */
+  /** Caches the state that was unpacked last: reads tend to stay close together, and the next state is stored as a delta from it. */
   private unpacked: { readonly of: PackedState<About>; readonly state: Sections } | null = null;
-  /** Those that stand for themselves, unpacked, the one used last at the end. */
+  /** An LRU cache of the unpacked states that are stored in full; the most recently used is last. */
   private readonly wholes = new Map<PackedState<About>, Sections>();
   private readonly room = new ScratchBuffer();
   private readonly packer = new Packer();
 
-  /** What stands for itself stays unpacked, so many of them: all others need one of these. */
+  /** `wholesMax` is how many of the states that are stored in full stay unpacked. Every delta needs one of them. */
   constructor(private readonly wholesMax: number) {}
 
   get all(): readonly PackedState<About>[] {
@@ -67,7 +66,7 @@ export class PackedStates<About> {
     this.unpacked = { of: state, state: unpacked };
   }
 
-  /** What {@link push} was given, until the next call. */
+  /** Returns the bytes that {@link push} was given for `state`. They are valid until the next call. */
   unpack(state: PackedState<About> | null): Sections {
     if (state === null) return NO_SECTIONS;
     if (state.base === null) return this.wholeOf(state);
@@ -76,12 +75,12 @@ export class PackedStates<About> {
     return this.unpacked.state;
   }
 
-  /** Forgets the newest one. */
+  /** Discards the newest state. */
   pop(): void {
     this.packedBytes -= this.kept.pop()?.packed.bytes.length ?? 0;
   }
 
-  /** Drops the one at `place`. The first of the differences from it takes its place, also as what the others are the difference from. */
+  /** Drops the state at `place`. The first delta from it takes its place, and becomes the base of the other deltas from it. */
   drop(place: number): void {
     const [victim] = this.kept.splice(place, 1);
     if (victim === undefined) return;
@@ -96,7 +95,7 @@ export class PackedStates<About> {
 
   private rebase(state: PackedState<About>, base: PackedState<About> | null): void {
     const { bytes, ends } = this.unpack(state);
-    // What it is packed as a difference from is unpacked in the same place.
+    // Copy the bytes, because unpacking the new base reuses the same buffer.
     const target = { bytes: bytes.slice(), ends };
     this.packedBytes -= state.packed.bytes.length;
     state.packed = this.packer.pack(target, this.unpack(base));
@@ -120,7 +119,7 @@ export class PackedStates<About> {
 /** The base state of the next delta, which has the index `place` in its group. */
 function baseFor<About>(place: number, newest: PackedState<About>): PackedState<About> | null {
   if (place === 0) return null;
-  // The lowest bit that is set: how far back.
+  // The lowest set bit of `place` is the distance back to the base.
   const wanted = place % ANCHOR_EVERY === 0 ? 0 : place - (place & -place);
   let base = newest;
   while (base.place > wanted && base.base !== null) base = base.base;

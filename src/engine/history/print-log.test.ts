@@ -5,7 +5,7 @@ import { engineAt, engineOf, SHORT } from '../testing.ts';
 import { PrintLog } from './print-log.ts';
 
 const S = 1_000_000;
-/** As a later model would replay it: the disks are slower from the first write on. */
+/** The scenario as a later version of the model might replay it: the disks are slower from the first write on. */
 const OTHER: ScenarioDoc = {
   ...SHORT,
   config: { ...SHORT.config, disk: { ...SHORT.config.disk, fsyncUs: SHORT.config.disk.fsyncUs + 50 } },
@@ -36,7 +36,7 @@ test('a run that another model replays is told from the moment on at which it is
   expect(opened.differsFrom(print)).toBeNull();
   opened.advance(3 * S);
   const from = opened.differsFrom(print) ?? Infinity;
-  // Both fingerprints stood there, and they were the same at the step before.
+  // The fingerprints differ at that moment, and were equal at the step before.
   const fingerprints = (at: number) => [SHORT, OTHER].map((scenario) => engineAt(scenario, at).fingerprint);
   const [a, b] = fingerprints(from);
   expect(a).not.toBe(b);

@@ -5,17 +5,20 @@ import { PRINT_STEP_US, printSteps } from '../../scenario/link/run-print.ts';
 
 const DIGITS = 64;
 
-/** A digit of the running fingerprint for each step of a run: any print can be taken from it, and compared with it. */
+/**
+ * Keeps one digit of the running fingerprint for every `PRINT_STEP_US` of a run. A link's `RunPrint` is taken from this log, and compared
+ * with it.
+ */
 export class PrintLog {
-  /** Of step 1 on: at step 0 nothing has happened. */
+  /** The digit of each step from step 1 on, since nothing has happened at step 0. */
   private readonly digits: number[] = [];
 
-  /** Everything up to `at` has happened, but for the commands of that very moment. */
+  /** Records the fingerprint at `at`. Call when everything up to `at` has happened, except the commands of that moment. */
   note(at: SimTime, fingerprint: Fingerprint): void {
     if (at % PRINT_STEP_US === 0) this.digits[at / PRINT_STEP_US - 1] = fingerprint.short & (DIGITS - 1);
   }
 
-  /** Forgets what came after `at`. */
+  /** Discards the digits after `at`. */
   truncate(at: SimTime): void {
     this.digits.length = Math.min(this.digits.length, Math.floor(at / PRINT_STEP_US));
   }
@@ -25,7 +28,10 @@ export class PrintLog {
     return { steps, digits: printSteps(steps).map((step) => this.digits[step - 1] as number) };
   }
 
-  /** The first moment of `print` up to `until` at which this run is another one; a run that has ended before it is one at its end. */
+  /**
+   * Returns the first time in `print`, up to `until`, at which this run differs; null if there is none. A run that ended earlier differs at
+   * its end.
+   */
   differsFrom(print: RunPrint, until: SimTime, endedAt: SimTime | null): SimTime | null {
     for (const [i, step] of printSteps(print.steps).entries()) {
       const at = step * PRINT_STEP_US;

@@ -3,13 +3,13 @@ import { formatMoment } from '../../model/time.ts';
 import type { TraceRecord } from '../../model/trace.ts';
 
 const PAGE = 65_536;
-/** So many records share a byte. */
+/** This many trace records share one byte of the fingerprint. */
 const RECORDS = 8;
 
 /**
- * One byte of the running fingerprint for a few trace records, for the whole history: a replay is compared with it as it goes,
- * so every seek proves that the run is deterministic. A difference stays in the fingerprint for good: one byte in 256 may hide
- * it, the next ones do not.
+ * Keeps one byte of the running fingerprint for every few trace records of the whole history. Each replay is compared with these bytes, so
+ * every seek checks that the run is deterministic. A difference persists in the fingerprint: one byte in 256 may hide it, but the next ones
+ * do not.
  */
 export class ReplayCheck {
   private readonly pages: Uint8Array[] = [];
@@ -19,7 +19,7 @@ export class ReplayCheck {
     return this.count;
   }
 
-  /** Notes a new record, or compares a replayed one; throws when it differs. True when it was new. */
+  /** Notes a new record, or compares a replayed one and throws if it differs. Returns true if the record was new. */
   note(record: TraceRecord, word: number): boolean {
     const { n } = record;
     const place = Math.floor(n / RECORDS);
@@ -36,7 +36,7 @@ export class ReplayCheck {
     return true;
   }
 
-  /** Forgets everything from record `length` on. */
+  /** Discards the records from index `length` on. */
   truncate(length: number): void {
     this.count = Math.min(this.count, length);
   }

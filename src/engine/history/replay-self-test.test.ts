@@ -21,7 +21,10 @@ function started(): Run {
   return run.value;
 }
 
-/** A run up to its sixth keyframe, with a self-test at every second one. `noted`: what the replay check is told of each record's fingerprint. */
+/**
+ * Plays a run up to its sixth keyframe, with a self-test at every second one. `noted` maps each record's fingerprint to the value that the
+ * replay check gets.
+ */
 function rehearsed(noted: (word: number) => number): {
   readonly run: Run;
   readonly replayCheck: ReplayCheck;

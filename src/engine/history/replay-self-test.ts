@@ -4,13 +4,13 @@ import type { Keyframes } from './keyframes.ts';
 import type { ReplayCheck } from './replay-check.ts';
 import type { Run, Witness } from '../run/run.ts';
 
-/** Keyframes from one self-test to the next: one self-test takes about as long as one keyframe. */
+/** The number of keyframes between two self-tests. A self-test takes about as long as one keyframe. */
 const EVERY = 64;
 
 /**
- * Goes back while the run goes on: now and then another run is read from the keyframe before the newest and replays what came
- * since, as a seek would. What cannot be gone back to is found where it happens, not by the one who wants to look; and who
- * does finds the way trodden: the first seeks of an engine that never went back take up to five times as long.
+ * Tests seeking while the run advances: now and then it restores the second newest keyframe and replays from there, as a seek would. A
+ * state that cannot be restored is thus found when it arises, not when a user seeks. It also warms up the seek code: without it, the first
+ * seeks take up to five times as long.
  *
  *     keyframes   ▪────▪────▪────▪────▪ the run
  *     self-test                 ▪───▶▪ the same?
@@ -19,10 +19,10 @@ export class ReplaySelfTest {
   private run: Run | null = null;
   private kept = 0;
 
-  /** `every`: keyframes from one to the next. */
+  /** `every` is the number of keyframes between two self-tests. */
   constructor(private readonly every = EVERY) {}
 
-  /** A keyframe was kept of `now`. */
+  /** Call after a keyframe of the run `now` was saved. Runs a self-test if one is due. */
   onKept(now: Run, keyframes: Keyframes, replayCheck: ReplayCheck, memory: Witness): void {
     if (++this.kept % this.every !== 0 || keyframes.count < 2) return;
     const run = keyframes.beforeNewest(this.run, now.scenario);
@@ -38,7 +38,8 @@ export class ReplaySelfTest {
     };
     run.advance(now.world.now, now.world.handled - run.world.handled);
     keyframes.forgetRead();
-    // What happens at one moment without any item, a sample or a command, need not have happened in both.
+    // A sample or command at the final moment is no queue item, and may have happened in only one of the runs. So compare only traces of
+    // equal length.
     if (run.world.traceLength === now.world.traceLength)
       assert(
         run.world.fingerprint.hex() === now.world.fingerprint.hex(),

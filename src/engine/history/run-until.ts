@@ -6,19 +6,19 @@ import { concerns, involves, says } from './trace-store.ts';
 import type { Describe } from './trace-store.ts';
 import type { Lags } from '../run/watch.ts';
 
-/** Recognises the moment that a run is played up to. */
+/** Detects the record or sample at which the condition of `runUntil` becomes true. */
 export class Waiting {
-  /** What made the condition true, in words; null until then. */
+  /** A description of what made the condition true; null until then. */
   met: string | null = null;
   private readonly condition: RunCondition;
   private readonly words: string;
   private readonly describe: Describe;
 
   private readonly run: Run;
-  /** Captions that had happened when the waiting began. */
+  /** How many captions had appeared when the wait began. */
   private readonly told: number;
 
-  /** The run has seen each record before this is told of it. */
+  /** `run` must process each record before `onRecord` gets it. */
   constructor(condition: RunCondition, run: Run, describe: Describe) {
     this.describe = describe;
     this.condition = condition;
@@ -27,7 +27,7 @@ export class Waiting {
     this.words = condition.on === 'log' ? condition.words.trim().toLowerCase() : '';
   }
 
-  /** True with the record that makes it true. */
+  /** Returns true if this record makes the condition true. */
   onRecord(record: TraceRecord): boolean {
     if (this.met !== null || !this.matches(record)) return false;
     this.met =
@@ -37,7 +37,7 @@ export class Waiting {
     return true;
   }
 
-  /** True with the sample that makes it true. */
+  /** Returns true if this sample makes the condition true. */
   onSample(lags: Lags, at: number): boolean {
     const { condition } = this;
     if (this.met !== null || condition.on !== 'lag' || condition.of === 'write') return false;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { mostCrowded } from './thinning.ts';
 
-/** What is left of copies that come every `spacing` up to `end` when at most `max` are kept. */
+/** Returns the positions that remain if a copy is made every `spacing` up to `end`, and at most `max` are kept. */
 function keptOf(max: number, spacing: number, end: number): readonly number[] {
   const places = [0];
   for (let place = spacing; place <= end; place += spacing) {
@@ -17,7 +17,8 @@ test.each([10, 20, 40])('%i copies cover a whole run, nearest together at its en
   expect(places).toHaveLength(max);
   expect([places[0], places[max - 1]]).toEqual([0, end]);
   const gaps = places.slice(1).map((place, i) => place - (places[i] as number));
-  // With gaps like the square root of the distance the widest of n is 2/n of the whole; copies halve what lies between, so some more.
+  // If gaps grow with the square root of the distance, the widest of n is 2/n of the whole. Dropping a copy merges two gaps, so allow
+  // somewhat more.
   expect(Math.max(...gaps)).toBeLessThanOrEqual((3 * end) / max);
   const last = gaps.slice(-3);
   expect(Math.max(...last)).toBeLessThan(Math.max(...gaps) * 0.8);

@@ -1,7 +1,7 @@
 /**
- * Of copies at `places`, ascending, the one that is missed least: its neighbours are closest together for their age, so that
- * gaps grow with the square root of the distance from the newest: who goes back goes a little way mostly, but may go anywhere.
- * Never the first or the last. `spacing` is the gap wanted at the newest end.
+ * Returns the index of the copy to drop, among copies at the ascending positions `places`: the one whose neighbours are closest together
+ * for their age, but never the first or last. Gaps thus grow with the square root of the distance from the newest, since most seeks go back
+ * a little but any is possible. `spacing` is the gap wanted at the newest end.
  */
 export function mostCrowded(places: readonly number[], spacing: number): number {
   const newest = places[places.length - 1] ?? 0;

@@ -10,7 +10,7 @@ const HLC_WITH_WRITES = [
   'cluster.stores=[{"az":"az-1"},{"az":"az-2"},{"az":"az-3"}]',
 ];
 
-/** What hunts have found with all rules on, each made small: a story, its script, the seconds to play, and settings. */
+/** Failures that hunts have found with all rules on, each shrunk to a story, its script, the seconds to play, and settings. */
 const FOUND: Readonly<Record<string, readonly [string, readonly string[], number, readonly string[]]>> = {
   'the stream of schema changes gets its own window back': [
     'ddl-every-kind',
@@ -211,7 +211,7 @@ test('a transaction sends its next heartbeat only when the last one is answered'
   );
   const beats = run.all('txn.heart-beat-proposed');
   expect(beats.length).toBeGreaterThan(0);
-  // One that has waited in a queue asks for a time to live that is long over.
+  // A transaction heartbeat that had waited in a queue would ask for a TTL that is long over.
   const begun = new Map(run.all('txn.begun').map(({ startTs, at }) => [startTs, at]));
   for (const { startTs, at, ttlMs } of beats)
     expect((at - (begun.get(startTs) ?? 0)) / 1_000 - ttlMs).toBeLessThan(50);

@@ -15,11 +15,11 @@ import { refusedIn, replayable, withRecoveryChecks } from '../sweep/replayable.t
 import { actionCounts, runTrial } from '../sweep/trial.ts';
 import { CHECKS } from '../../checks/index.ts';
 
-/** A failing run goes on for so long: enough to watch the damage, and for a smaller run to fail a little later. */
+/** How long a failing run continues after its failure: enough to watch the consequences, and for a shrunk run to fail a little later. */
 const AFTER_FAILURE_US = 2 * US_PER_S;
 const ROUND_END_US = 100 * US_PER_MS;
 
-/** Does one job of a hunt: the run, and its control if it fails. */
+/** Does one job of a hunt: plays the run, and if it fails, a control run with the rules of `job.control`. */
 export function doHuntJob(job: HuntJob): HuntAnswer {
   if (job.toEnd === true) return playToEnd(job);
   const answer = play(job);
@@ -31,7 +31,7 @@ export function doHuntJob(job: HuntJob): HuntAnswer {
   return ok({ ...answer.value, control: control.value.finding, events: events + control.value.events });
 }
 
-/** With every check, and on past the first violation: only that shows whether anybody would have noticed. */
+/** Plays a run with every check and past the first violation, the only way to learn whether a client would have noticed. */
 function playToEnd({ scenario }: HuntJob): HuntAnswer {
   const built = createEngine({ ...scenario, stopOnViolation: false }, { history: false });
   if (!built.ok) return built;
@@ -44,7 +44,7 @@ function playToEnd({ scenario }: HuntJob): HuntAnswer {
     isCutShort = true;
   }
   const { noticed } = engine.report().outcome.safety;
-  // A run that did not reach its end cannot show that nobody would have noticed.
+  // A run that did not reach its end cannot show that no client would have noticed.
   const isKnown = noticed.length > 0 || !(isCutShort || engine.state === 'full');
   return ok({
     ...{ scenario, finding: null, control: null, print: engine.print(0), events: engine.events },
@@ -59,7 +59,10 @@ function playToEnd({ scenario }: HuntJob): HuntAnswer {
   });
 }
 
-/** The nemesis, and the wait for a run to come to rest, are a trial's work. What it finds is replayed, as a link would. */
+/**
+ * Plays a hunt's run. One with random faults, or one that must drain, is played by `runTrial`; what that finds is then replayed as a link
+ * would be.
+ */
 function play(job: HuntJob): HuntAnswer {
   const forViolation = job.goal.on === 'violation';
   if (!job.nemesis && !(forViolation && job.scenario.stopWhenDrained)) return replay(job.scenario, job);
@@ -99,7 +102,7 @@ function checksOf({ checks, harmOnly }: HuntJob): readonly string[] | undefined 
   );
 }
 
-/** Puts off the later commands, so that the faults which stand before them last longer. */
+/** Postpones the later commands, so that the faults active before them last longer. */
 function held(scenario: ScenarioDoc, { hold }: HuntJob): ScenarioDoc {
   if (hold === undefined) return scenario;
   const last = Math.floor((scenario.commands.length * hold.percent) / 100);
@@ -150,7 +153,7 @@ function findingOf(engine: Engine, { goal }: HuntJob): Finding | null {
   return { check, says, words: put(says, english), at, seenAt: engine.at };
 }
 
-/** A run that must recover has a long wait for a hang at its end, which one that has recovered does not need. */
+/** Plays a run to its end, or until it has recovered after `expectRecovery`. The long wait at the end is needed only to detect a hang. */
 function playOut(engine: Engine): void {
   const { commands, untilUs } = engine.doc;
   const demandedAt = commands.findLast((command) => command.do === 'expectRecovery')?.at ?? untilUs;

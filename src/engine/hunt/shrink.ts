@@ -9,7 +9,7 @@ export interface Shrunk {
   readonly tries: number;
 }
 
-/** Shrinks the failure of a trial on this thread, as a hunt does with its workers. */
+/** Shrinks a trial's failing scenario on this thread, as a hunt does with its workers. */
 export function shrink(scenario: ScenarioDoc, failure: Failure, checks?: readonly string[]): Shrunk {
   const judged = { goal: { on: 'violation' }, checks, control: null } as const;
   const first = doHuntJob({ ...judged, scenario, nemesis: false });

@@ -39,7 +39,7 @@ const restarts = (...processes: string[]) => [
 ];
 
 describe('two clusters copy to each other', () => {
-  // After each, an incremental scan meets what the other direction wrote meanwhile.
+  // After each of these, an incremental scan reads what the other direction wrote in the meantime.
   test.each([
     ['tiflow#10925: all upstream captures are killed', restarts('capture-a', 'capture-b')],
     ['the capture of the downstream cluster is killed', restarts('r-capture-a')],

@@ -48,7 +48,7 @@ describe('a Region without a majority for CheckLeader, on production timers', ()
     expect(run(['2.5s pause process=store-4', '2.5s pause process=store-5']).longestGap).toBeCloseTo(6, 1);
   });
 
-  // The round begins at 3 s, one second after the last.
+  // The CheckLeader round begins at 3 s, one second after the previous one.
   test.each([
     [4.4, 2.4],
     [8.5, 4],

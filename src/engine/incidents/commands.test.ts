@@ -25,7 +25,7 @@ const PAUSE = 'pauseChangefeed changefeed=cf-1';
 const RESUME = 'resumeChangefeed changefeed=cf-1';
 const OTHER = 'sink=mysql://root@mysql-2:3306/';
 
-/** Two tables into MySQL on production timers. `capture-a` is the owner. The load ends 20 s before the run. */
+/** Replicates two tables into MySQL on production timers. `capture-a` is the owner. The load ends 20 s before the run does. */
 function playFor(seconds: number, script: readonly string[]) {
   const workload = loadUntil(seconds - 20);
   const run = replay({ seconds, realClocks: true, cluster: CLUSTER, workload, script });
@@ -99,7 +99,7 @@ describe('an order outlasts its owner', () => {
   });
 
   test('an order that still waits for its turn at the end is named', () => {
-    // The run ends after the owner's next tick, and before the operator's next look.
+    // The run ends after the owner's next tick, and before the order is next checked.
     const script = [`9.96s ${PAUSE}`, `9.96s ${RESUME}`];
     const { report, first } = replay({ seconds: 10.05, realClocks: true, cluster: CLUSTER, script });
     expect(first('changefeed.state-changed', 9).state).toBe('stopped');

@@ -18,7 +18,7 @@ const cut = (fromMs: number, toMs: number, what = 'partition-az az=az-1') => [
   `${toMs}ms heal id=x`,
 ];
 
-/** The starts cover a renewal of each lease and a heartbeat of each Raft group. */
+/** Short cuts, whose start times cover a renewal of each lease and a heartbeat of each Raft group. */
 const SHORT_CUTS = [200, 1_000, 2_000].flatMap((ms) =>
   Array.from({ length: 12 }, (_, i) => [ms, 5_000 + 290 * i] as const),
 );
@@ -43,7 +43,7 @@ test.each([4_500, 7_300, 30_000])('writes resume within 2 s after a cut of %i ms
   expect(first('client.acked', 5.1).s - 5 - ms / 1_000).toSatisfy((s: number) => s > 0 && s < 2);
 });
 
-/** The simulated column of docs/validation.md#etcd-behind-a-cut. */
+/** Checks the simulated column of docs/validation.md#etcd-behind-a-cut. */
 test.each([
   [300, 'both', null],
   [1_100, 'both', null],
@@ -70,7 +70,7 @@ test('a zone that has power again resets its old connections, before their data 
   expect(all('net.connection-lost', 0, 4)).toEqual([]);
 });
 
-/** The simulated column of docs/validation.md#grpc-behind-a-cut. */
+/** Checks the simulated column of docs/validation.md#grpc-behind-a-cut. */
 test.each([
   ['fault id=x fault=cut-link from=client-1 to=store-1', 3],
   ['fault id=x fault=cut-link from=client-1 to=store-1 ways=one', 3],

@@ -5,7 +5,7 @@ const TIDB = 'tidb://tidb-1:4000/';
 const INDEX = '1s ddl op=addIndex table=journal column=amount';
 const TRUNCATE = 'ddl op=truncateTable table=journal';
 
-/** A journal that needs `indexS` for an index, and one changefeed into each sink. */
+/** Plays a journal workload with one changefeed into each sink. Adding an index takes `indexS` seconds. */
 function played(
   sinks: readonly string[],
   indexS: number,

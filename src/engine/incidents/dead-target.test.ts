@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { Played, S, variantOf } from '../recovery/testing.ts';
 
-/** A quiet bank on one capture, whose changefeed gives up after eight seconds of errors. */
+/** Plays a light bank workload on one capture, whose changefeed gives up after eight seconds of errors. */
 function played(
   sink: string,
   commands: readonly string[],
@@ -39,7 +39,7 @@ test.each([
   expect([run.engine.drained, run.violated]).toEqual([true, []]);
 });
 
-/** A try times out after five seconds. */
+/** A sink for which each write attempt times out after five seconds. */
 const DATABASE = 'mysql://mysql-1/?write-timeout=1ms';
 const tries = (count: number) => [`limits.sink.sql-tries=${count}`];
 

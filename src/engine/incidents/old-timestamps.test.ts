@@ -8,7 +8,7 @@ const cut = (at: string, from: string, ...others: string[]) =>
   others.map((to) => `${at} fault id=${to} fault=cut-link from=${from} to=${to}`);
 
 describe('a transaction that outlives the GC life time', () => {
-  /** client-2 begins to sum the accounts at 1 s, when it has just lost the leader. */
+  /** In this run, client-2 begins to sum the accounts at 1 s, just after it has lost the leader. */
   const run = (script: readonly string[], cluster = {}) => {
     const reader = {
       ...BANK,

@@ -3,7 +3,7 @@ import { told } from '../testing.ts';
 import type { Incident } from './testing.ts';
 import { replay, THREE_PDS, WRITERS } from './testing.ts';
 
-/** On production timers, where the next Region heartbeat is a minute away. */
+/** The workload of these tests. They run on production timers, so the next Region heartbeat is a minute away. */
 
 const BANK = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '500ms', endAtUs: 0 };
 const RESTART = ['5s kill process=pd-1', '6s restart process=pd-1'];

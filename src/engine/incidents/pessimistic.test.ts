@@ -7,10 +7,10 @@ import { WATCHABLE_CONFIG } from '../../scenario/document/defaults.ts';
 import { replay } from './testing.ts';
 import type { Incident } from './testing.ts';
 
-/** Transactions as TiDB runs them, against arithmetic. */
+/** Tests of transactions as TiDB runs them, with timings checked against arithmetic. */
 
 const BANK = { kind: 'bank', id: 'bank', threads: 1, sumPercent: 0 };
-/** It only opens its accounts. */
+/** A bank workload that only opens its accounts. */
 const IDLE_BANK = { ...BANK, endAtUs: 1 };
 const TO_MYSQL = {
   captures: [{ az: 'az-2' }],
@@ -122,7 +122,7 @@ describe('a changefeed', () => {
     [300, 1],
     [600, 2],
   ])('lags while %i batches are prewritten, %i at a time', (rows, concurrency) => {
-    // The client is beside the leader, so a batch takes one round to the majority.
+    // The client is in the leader's zone, so a batch takes one round trip to the majority.
     const roundMs = 20;
     const distances = ['az-2', 'az-3'].map((az) => ({ between: ['az-1', az], roundTripUs: `${roundMs}ms` }));
     const run = scripted(
@@ -358,7 +358,7 @@ describe('the locks of a dead client', () => {
       { ...setup, set: [`txn.pessimisticLocks=${kept}`] },
     );
     expect(named('b').state).toBe('committed');
-    // One wait of a second for the primary, and one for the rest.
+    // The transaction waits one second for the primary lock, and one for the remaining locks.
     expect(named('b').endedAtMs).toBeCloseTo(32_000, -3);
     expect(all('txn.unlocked').map(({ startTs }) => startTs)).toEqual(Array(100).fill(named('a').startTs));
   });

@@ -266,7 +266,7 @@ test('a peer that missed the merge of its Region goes when the target has left i
 });
 
 test('a merge waits while a replica is behind the snapshot that another one began with', () => {
-  // Store 4 leads the target, and would have to hand store 2 entries that it never had.
+  // Store 4 leads the merge's target, and would have to send store 2 entries that it never had.
   const regions = [
     { voters: [1, 2, 3], leader: 1 },
     { voters: [1, 2, 4], leader: 4 },

@@ -20,7 +20,7 @@ function run({ cluster, ...incident }: Partial<Incident>) {
   });
 }
 
-/** The median age of the checkpoints that were stored after 10 s, each when it was new. */
+/** The median age, in seconds, that the checkpoints after 10 s had when they were stored. */
 function lagS({ all }: ReturnType<typeof replay>): number {
   const ages = all('changefeed.checkpoint', 10).map(
     ({ s, checkpoint }) => s - physicalMs(checkpoint) / 1_000,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { US_PER_S } from '../../model/time.ts';
 import { replay, WRITERS, type Incident } from './testing.ts';
 
-/** What TiKV 8.5.5 and client-go were seen to do, on production timers. */
+/** Tests of what TiKV 8.5.5 and client-go were seen to do, on production timers. */
 
 /** The second at which Region 1 has a new leader, after its first one was lost at 5 s. No client wakes a follower. */
 function electedAfter(loss: string, set: string[] = [], setup: Partial<Incident> = {}): number {

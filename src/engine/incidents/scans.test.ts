@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { deliveryOf } from '../outcome/testing.ts';
 import { replay, WRITERS } from './testing.ts';
 
-/** Incremental scans that take long, because their speed is limited. */
+/** Tests of incremental scans that take long because their speed is limited. */
 
 const ONE_STORE = { stores: [{ az: 'az-1' }], replicas: 1, captures: [{ az: 'az-1' }] };
 const LONG_VALUES = { ...WRITERS, thinkUs: '20ms', valueBytes: 2_000, endAtUs: '1s' };

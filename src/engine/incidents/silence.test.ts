@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { replay, THREE_PDS } from './testing.ts';
 
-/** Servers that go silent instead of closing their connections, on production timers. */
+/** Tests of servers that go silent instead of closing their connections, on production timers. */
 
 /** A call's timeout and the longest backoff after it, in seconds, for a store and for PD. */
 const STORE_RETRY_S = 10 + 2;
 const PD_RETRY_S = 3 + 3;
 
-/** When a server is lost. The cluster is calm by then. */
+/** The second at which a server is lost. The cluster has settled by then. */
 const LOST_S = 3;
 
 const LOSSES = {
@@ -17,7 +17,7 @@ const LOSSES = {
     [1, 2, 3].map((n) => `${LOST_S}s fault id=f${n} fault=cut-link from=${process} to=az:az-${n}`),
 };
 
-/** Few threads over many Regions, so that each timeout holds up a large share of the load. */
+/** Plays `script` with few threads over many Regions, so that each timeout holds up a large share of the load. */
 function lose(script: readonly string[], regions: number) {
   const splitKeys = Array.from({ length: regions - 1 }, (_, i) => `t1_r${(i + 1) * (150 / regions)}`);
   const run = replay({

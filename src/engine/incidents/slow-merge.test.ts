@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CAPTURED } from '../../scenario/library/captured.ts';
 import { replay } from './testing.ts';
 
-/** The lost keys are those of TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. Here store 2 leads the target. */
+/** The lost keys match those of TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. Here store 2 leads the merge's target. */
 test.each([
   { name: 'a stall of 14 s', writes: 14, stalled: [1, 3], endKey: 'm', lost: 11 },
   { name: 'a stall of 4 s', writes: 4, stalled: [1, 3], endKey: 'm', lost: 0 },

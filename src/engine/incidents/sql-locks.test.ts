@@ -21,7 +21,7 @@ function bank(seconds: number, script: readonly string[], sink = MYSQL) {
   });
 }
 
-/** capture-a freezes after it has sent its statements, and before their answer lets it send COMMIT. */
+/** Pauses capture-a after it has sent its SQL statements, and before their answer lets it send COMMIT. */
 function frozen(seconds: number, script: readonly string[], parameters = '') {
   const atMs = Math.round(bank(8, []).first('sink.sent', 5).s * 1_000) + 60;
   return bank(seconds, [`${atMs}ms pause process=capture-a`, ...script], MYSQL + parameters);
@@ -38,7 +38,7 @@ test.each([
   expect(first('sql.committed', 8).s).toBeCloseTo(second, 0);
   expect(report).toMatchObject({ ok: true, damage: [], outcome: { result: 'ok' } });
 
-  // The steps are shorter than the backoff after error 1205, in which the cause must stay the same.
+  // Sample in steps shorter than the backoff after error 1205, during which the cause must stay the same.
   const again = engineOf(engine.doc, true);
   for (let at = 20 * US_PER_S; at < second * US_PER_S; at += 400_000) {
     again.advance(at);
@@ -85,13 +85,13 @@ test('locks are held until the commit is on disk', () => {
   ]);
   const [former, successor] = all('sql.committed', 8);
   expect([former?.from, successor?.from]).toEqual(['capture-a', 'capture-b']);
-  // The successor can send its COMMIT only then, which takes a round trip.
+  // The successor can send its COMMIT only after the disk is healed at 33 s, and that takes a round trip.
   expect(successor?.s).toBeGreaterThan(33.04);
   expect(report.ok).toBe(true);
 });
 
 describe('in TiDB', () => {
-  /** A round trip takes 40 ms. The statements leave 80 ms after BEGIN, and COMMIT after 120 ms. */
+  /** Pauses capture-a `ms` after it sends BEGIN. A round trip takes 40 ms; the statements leave 80 ms after BEGIN, and COMMIT after 120 ms. */
   function frozenAfter(ms: number, seconds: number, script: readonly string[]) {
     const atMs = Math.round(bank(6, [], TIDB).first('sink.sent', 5).s * 1_000) + ms;
     return bank(seconds, [`${atMs}ms pause process=capture-a`, ...script], TIDB);

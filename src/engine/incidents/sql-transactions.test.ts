@@ -20,13 +20,13 @@ function distant(script: readonly string[], { server = 'mysql-1', az = 'az-1', e
       changefeeds: [{ id: 'cf-1', sink: `mysql://${server}/?worker-count=1` }],
     },
     workload: [{ ...BANK, endAtUs }],
-    // A cut of a few round trips must lose the message that it meets.
+    // Disable the backlog, so that even a cut of a few round trips loses the message in flight.
     set: ['net.backlogMessages=0'],
     script,
   });
 }
 
-/** Each action comes that many round trips after the first BEGIN was sent. COMMIT leaves at 2, and arrives at 2.5. */
+/** Runs each action the given number of round trips after the first BEGIN was sent. COMMIT leaves at 2, and arrives at 2.5. */
 function disturbed(...actions: readonly (readonly [roundTrips: number, action: string])[]) {
   const begin = distant([]).first('sink.sent').s;
   const secondOf = (roundTrips: number) => begin + roundTrips * ROUND_TRIP_S;

@@ -18,14 +18,14 @@ const SINKS = [
 ];
 const ROWS = { kind: 'journal', id: 'rows', threads: 2, rows: 6, thinkUs: '60ms', endAtUs: '7s' };
 
-/** The tables `a`, `b` and `c`, written to until 7 s. Each changefeed goes into MySQL unless it says otherwise. */
+/** Plays a run that writes to the tables `a`, `b` and `c` until 7 s. Each changefeed writes to MySQL unless it names a sink. */
 function run(
   changefeeds: readonly object[],
   script: readonly string[],
   workload: readonly object[] = [ROWS],
 ) {
   const played = replay({
-    // Files take longer to drain.
+    // A file sink takes longer to drain.
     seconds: changefeeds.some((each) => 'sink' in each && each.sink === FILES) ? 22 : 12,
     cluster: {
       captures: [{ az: 'az-1' }, { az: 'az-2' }],
@@ -203,7 +203,7 @@ describe('a changefeed of a key range', () => {
     expect(engine.violations).toEqual([]);
     expect(report.warnings).toContainEqual(expect.stringContaining('cf-1 lost bank.a and'));
     expect(report.damage).toHaveLength(1);
-    // But for those that came too late for their table.
+    // The damage counts all lost rows, except those that were committed too late for their table.
     expect(report.damage[0]?.size).toBeGreaterThan(lost.length - 10);
     expect(report.damage[0]?.size).toBeLessThanOrEqual(lost.length);
   });

@@ -39,7 +39,7 @@ const checkOf = (run: Played) => run.engine.report().checks.find(({ id }) => id 
 const blamed = (run: Played) =>
   [...new Set(run.engine.violations.map(({ says }) => String(says[1])))].toSorted();
 
-/** A bug between the stores and every sink. */
+/** Injects a bug between the stores and every sink, which alters each row with `spoil`. */
 function plant(spoil: (row: CdcRow) => CdcRow): void {
   const take = Object.getOwnPropertyDescriptor(Matcher.prototype, 'take')?.value as Matcher['take'];
   vi.spyOn(Matcher.prototype, 'take').mockImplementation(function (this: Matcher, ...given) {
@@ -91,7 +91,7 @@ test('sinks that write the old row are caught in every format', () => {
 });
 
 test("a new writer that reuses the newest file's number is caught, although the newest rows are all there", () => {
-  // The newest file seems not to be there, so its number is used again.
+  // Inject a bug: the sink does not see the newest file, and so reuses its number.
   const receive = Object.getOwnPropertyDescriptor(ServerSink.prototype, 'receive')
     ?.value as ServerSink['receive'];
   vi.spyOn(ServerSink.prototype, 'receive').mockImplementation(function (
@@ -130,7 +130,7 @@ test('a former writer’s transaction that lands late is reported with the money
       `of 10 rows .* add up to ${balances?.sum} there and to 1000 upstream.* from capture-a arrived at`,
     ),
   );
-  // An action in the past makes the checks go on from a copy of them.
+  // An action in the past makes the checks resume from a saved copy.
   engine.seek(8 * S);
   expect(engine.act({ do: 'get', key: 'a' }).ok).toBe(true);
   engine.advance(11 * S);
@@ -178,7 +178,7 @@ test('two changefeeds of a document that overwrite each other’s files do damag
     { id: 'low', endKey: 't1_r5', sink: CSV },
     { id: 'high', startKey: 't1_r5', sink: CSV },
   ];
-  // With this seed both flush at once. Otherwise the second finds the first one's file, and takes the next number.
+  // With this seed both changefeeds flush at once. Otherwise the second finds the first one's file, and takes the next number.
   const { ok, damage } = new Played(
     bank([], [], [`cluster.changefeeds=${JSON.stringify(changefeeds)}`, 'seed=1']),
     8,
@@ -196,7 +196,7 @@ test('changes beyond the checkpoint are not judged once the changefeed is remove
     engine.report().notJudged.map(({ why, words }) => (why === 'check' ? words.split(' ')[1] : why));
   expect(unjudged(run)).toEqual(['cf-1']);
   run.engine.advance(3 * S);
-  // A changefeed that follows is always a little behind.
+  // A running changefeed is always a little behind.
   expect(unjudged(run)).toEqual(['cf-1', 'rest']);
   expect(run.engine.frame().caveats).toHaveLength(2);
 

@@ -12,7 +12,7 @@ const SOON_STUCK = ['ticdc.changefeedErrorStuckUs=5s'];
 const refuse = (process: string, given: string) =>
   `fault id=f fault=target-error process=${process} ${given}`;
 
-/** A journal that is written for six seconds. */
+/** Plays a journal workload that writes for six seconds. */
 function played(
   sink: string,
   seconds: number,

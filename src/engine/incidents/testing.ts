@@ -8,25 +8,25 @@ import { parseScenario } from '../../scenario/document/parse.ts';
 import { setPaths } from '../../scenario/document/set.ts';
 import { engineOf } from '../testing.ts';
 
-/** A report as somebody would type it. Tests only. */
+/** The scenario of an incident test, written the way a bug report would give it. */
 export interface Incident {
   readonly seconds: number;
-  /** Production clocks instead of the faster ones of stories. */
+  /** Use production timers instead of the faster ones of stories. */
   readonly realClocks?: true;
   readonly cluster?: object;
   readonly workload?: readonly object[];
-  /** As for `--set`, without `config.`. */
+  /** Settings written as for `--set`, without the prefix `config.`. */
   readonly set?: readonly string[];
   readonly limits?: object;
   readonly mayBeRefused?: true;
-  /** As for `--do`, without `at=`. */
+  /** Commands written as for `--do`, without the prefix `at=`. */
   readonly script: readonly string[];
 }
 
 export const WRITERS = { kind: 'mixed', id: 'load', threads: 2, keys: 52, thinkUs: '100ms', readPercent: 0 };
 export const THREE_PDS = { pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] }, etcd: null };
 
-/** Runs it to its end. Tests only. */
+/** Runs an incident to its end, and returns the engine, the report and helpers to query the trace. Tests only. */
 export function replay(incident: Incident) {
   const {
     seconds,
@@ -69,7 +69,7 @@ export function replay(incident: Incident) {
   if (engine.refusals.length > 0 && mayBeRefused !== true)
     throw new Error(`refused: ${JSON.stringify(engine.refusals)}`);
 
-  /** The events of a kind between two seconds, each with its own second as `s`. */
+  /** Returns the events of one kind between two times in seconds, each with its own time as `s`. */
   const all = <K extends TraceKind>(kind: K, from = 0, to = Infinity) =>
     records
       .filter(({ at, event }) => event.kind === kind && at >= from * US_PER_S && at < to * US_PER_S)

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { physicalMs } from '../../model/ts.ts';
 import { replay } from './testing.ts';
 
-/** Transactions against client-go and TiCDC 8.5, on production timers. */
+/** Tests of transactions against the behaviour of client-go and TiCDC 8.5, on production timers. */
 
 const BANK = { kind: 'bank', id: 'bank', threads: 1, sumPercent: 0 };
 const TO_MYSQL = {
@@ -10,7 +10,7 @@ const TO_MYSQL = {
   changefeeds: [{ id: 'cf-1', sink: 'mysql://root@mysql-1:3306/' }],
 };
 
-/** Two accounts in two Regions, a round trip of 30 ms away from the client, as PD is. */
+/** Plays two accounts in two Regions. The Regions' leaders and PD are a round trip of 30 ms away from the client. */
 function farClient(bank: object, script: readonly string[] = [], seconds = 3, more: object = {}) {
   const distances = ['az-1', 'az-2'].map((az) => ({ between: [az, 'az-3'], roundTripUs: '30ms' }));
   return replay({
@@ -22,7 +22,7 @@ function farClient(bank: object, script: readonly string[] = [], seconds = 3, mo
   });
 }
 
-/** One transaction at 2 s, which opens all accounts. */
+/** Plays one transaction at 2 s, which opens all accounts. */
 function opening(bank: object, set: readonly string[] = [], cluster: object = TO_MYSQL) {
   const workload = [{ ...BANK, startAtUs: '2s', endAtUs: '2001ms', ...bank }];
   return replay({ seconds: 20, realClocks: true, cluster, workload, set, script: [] });
@@ -77,7 +77,7 @@ describe('the size of a transaction', () => {
 
   test('lengthens its TTL, so that a capture leaves it alone', () => {
     const { all, first } = opening({ accounts: 100, noteBytes: 20_000 }, ['disk.bytesPerS=250000']);
-    // 6 s × √1.91 MiB.
+    // The lock's TTL is 6 s × √1.91 MiB.
     expect(first('txn.prewrite-proposed').ttlMs / 1_000).toBeCloseTo(8.3, 1);
     expect(first('puller.locks-scanned').locks).toBeGreaterThan(0);
     expect([all('txn.aborted').length, all('txn.committed').length]).toEqual([0, 1]);

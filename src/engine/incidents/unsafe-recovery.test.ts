@@ -15,7 +15,10 @@ const TWO_REGIONS = {
   regions: [1, 2].map((leader) => ({ voters: [1, 2, 3], leader })),
 };
 
-/** It finished, no promise is broken, and both ends of the key space take writes again. */
+/**
+ * Plays an incident and asserts that the unsafe recovery finished, no guarantee is violated, and both ends of the key space take writes
+ * again.
+ */
 function recovered(incident: Parameters<typeof replay>[0]): Run {
   const at = `${incident.seconds - 1}s`;
   const puts = ['a', 'z'].map((key) => `${at} put key=${key} value=again`);

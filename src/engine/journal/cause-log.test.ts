@@ -12,7 +12,7 @@ const SCAN = ['cause.scan', 'b', 2] as const;
 const stretches = (track: Track, fromMs = 0, toMs = Infinity) =>
   track.between(fromMs * MS, toMs * MS).map(({ says, from, to }) => [says[0], from / MS, to / MS]);
 
-/** The hold that a single sample at 1 s leaves, if a new cause can have begun at 0.9 s or later. */
+/** Returns the period of a cause that a single sample at 1 s records, if a new cause can have begun at 0.9 s or later. */
 function holdOf(cause: Cause) {
   const track = new Track('writes', '');
   track.note(cause, 900 * MS, 1_000 * MS, 900 * MS);
@@ -79,7 +79,7 @@ describe('holds', () => {
 });
 
 describe('the usual lag', () => {
-  /** Steps at every second, such that the lag peaks at these heights from 2 s on. */
+  /** Builds a checkpoint step for every second, such that the lag peaks at these heights from 2 s on. */
   const peaking = (...peaksMs: number[]) =>
     [...peaksMs, 1_500].map((ms, i): Step => [(i + 1) * 1_000, ms - 1_000]);
   const usualMs = (atMs: number, steps: readonly Step[], ...holds: Held[]) =>

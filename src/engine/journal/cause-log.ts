@@ -18,29 +18,35 @@ import { changefeedLags, viewsOf } from '../outcome/delivery.ts';
 import { readerWaits } from '../reads/index.ts';
 import type { Run } from '../run/run.ts';
 
-/** The usual lag is the median of so many of the newest peaks that nothing has raised. With fewer than the least, it is not known. */
+/** The normal lag is the median of the last `most` healthy peaks, and is unknown with fewer than `least`. */
 const USUAL_PEAKS = { least: 2, most: 9 };
-/** Healthy peaks differ by about this much. */
+/** Healthy lag peaks differ by about this much. */
 const JITTER_US = 50_000;
 
-/** A stretch of time in which every sample found the same cause. */
+/** A period in which every sample found the same cause of a wait. */
 export interface Hold extends Omit<CostCause, 'us'> {
   readonly to: SimTime;
-  /** Another cause can hide it. A stop that needs somebody to act has held since it began, and a timer holds until it runs out. */
+  /**
+   * When the cause blocks, even if another cause hides it. A stop that needs an operator has blocked since it began, and a timer blocks
+   * until it expires.
+   */
   readonly blocksSince: SimTime;
   readonly blocksUntil: SimTime;
 }
 
-/** What has kept writes, one reader, one changefeed or one view waiting. */
+/** The history of what has kept writes, one reader, one changefeed or one view waiting. */
 export class Track {
-  /** By their ends. Those of a lag do not overlap. */
+  /** The periods of each cause, sorted by their ends. Those of a lag do not overlap. */
   private holds: Hold[] = [];
   private calmPeaks: LagPoint[] = [];
-  /** The most that a healthy cluster takes. It stands in for the usual lag until that is known. */
+  /** The largest lag of a healthy cluster. It is used as the normal lag until that is known. */
   boundUs = 0;
-  /** A lag that is held up has no calm peaks. This is the one that was due, and it replaces the bound from then on. */
+  /**
+   * The healthy peak that was due when the lag was first held up, since such a lag has no healthy peaks. It replaces `boundUs` from then
+   * on.
+   */
   private duePeak: LagPoint | null = null;
-  /** The first sample at which it had a lag. */
+  /** The time of the first sample at which the changefeed or view had a lag. */
   private bornAt: SimTime = Infinity;
 
   constructor(
@@ -48,12 +54,12 @@ export class Track {
     readonly id: string,
   ) {}
 
-  /** When the newest hold ended. */
+  /** When the newest period of a cause ended; 0 if there is none. */
   get endedAt(): SimTime {
     return this.holds.at(-1)?.to ?? 0;
   }
 
-  /** Notes a cause that the sample at `now` has found. If it is new, it began at `earliest` or later. */
+  /** Records a cause that the sample at `now` has found. A new cause began at `earliest` or later. */
   note(cause: Cause, previous: SimTime, now: SimTime, earliest: SimTime): void {
     const { says, chain, fault, sinceMs, endsAtMs } = cause;
     const lasting = this.holds.splice(this.endingAfter(previous - 1));
@@ -69,7 +75,7 @@ export class Track {
     this.holds.push(...lasting.filter((each) => each !== known), hold);
   }
 
-  /** Learns the usual lag from the peaks since the previous sample. `stepUs` is the usual time from one peak to the next. */
+  /** Learns the normal lag from the peaks since the previous sample. `stepUs` is the normal time from one peak to the next. */
   notePeaks(log: AgeLog, previous: SimTime, now: SimTime, boundUs: number, stepUs: number): void {
     this.boundUs = boundUs;
     const { points = [], checkpoint = null } = log.curve(previous, now) ?? {};
@@ -83,7 +89,7 @@ export class Track {
     }
   }
 
-  /** The lag reaches back to its own beginning. */
+  /** True if a lag reaches back to the creation of its changefeed or view. */
   isStarting({ at, us }: LagPoint): boolean {
     return at - us <= this.bornAt;
   }
@@ -100,7 +106,7 @@ export class Track {
     return must(newest.sort((a, b) => a.us - b.us)[(newest.length - 1) >> 1], 'calm peak').us;
   }
 
-  /** The holds that touch a stretch of time, cut to it. */
+  /** Returns the periods of causes that overlap a time range, clipped to that range. */
   between(from: SimTime, to: SimTime): Hold[] {
     return this.holds
       .slice(this.endingAfter(from))
@@ -120,12 +126,12 @@ export class Track {
   }
 }
 
-/** A view that was created again starts anew. */
+/** True if a cause makes a lag peak unfit to count as normal: a failure, or the backfill of a view that was created again. */
 function isUnusual({ isFailure, says }: Hold): boolean {
   return isFailure || says[0] === 'cause.view-backfill';
 }
 
-/** `causes/` knows only the present. This asks it at each of the run's samples, and keeps the answers. */
+/** Records the causes of waits at each of the run's samples, since `causes/` can explain only the present. */
 export class CauseLog {
   private readonly all = new Map<string, Track>();
   private sampledAt: SimTime = 0;
@@ -134,13 +140,13 @@ export class CauseLog {
     return [...this.all.values()];
   }
 
-  /** The samples of a replay are ignored. */
+  /** Records the current causes. Samples that a replay repeats are ignored. */
   sample(run: Run, meter: Meter): void {
     const [previous, { now }] = [this.sampledAt, run.world];
     if (now <= previous) return;
     this.sampledAt = now;
     const at = new Present(run);
-    // An outage is noticed only after a while, so its first cause reaches back to where it began.
+    // An outage is noticed only after a while, so its first cause is dated back to the outage's start.
     const noteOutage = (track: Track, cause: Cause) =>
       track.note(cause, previous, now, Math.min(previous, track.endedAt));
     const noteLag = (track: Track, cause: Cause | null, excessUs: number) => {
@@ -155,7 +161,8 @@ export class CauseLog {
       const [track, log] = [this.track('changefeed', id), meter.changefeeds.get(id)];
       const excessUs = ageUs - track.usualUs(now);
       const isRaised = excessUs > JITTER_US;
-      // A stop upstream raises the lag only after the checkpoint has passed what was already on its way.
+      // Also look for a cause while a fault is active: a stop upstream raises the lag only after the checkpoint has passed what was already
+      // in flight.
       const found = isRaised || at.isDisturbed ? ofChangefeed(id, at) : null;
       if (found !== null && (isRaised || isStop(found))) noteLag(track, causeOf(found, 0), excessUs);
       if (log !== undefined)
@@ -169,7 +176,7 @@ export class CauseLog {
     }
   }
 
-  /** Forgets the samples after `at`. */
+  /** Discards the samples after `at`. */
   truncate(at: SimTime): void {
     this.sampledAt = at;
     for (const track of this.all.values()) track.truncate(at);

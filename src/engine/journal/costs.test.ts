@@ -10,7 +10,7 @@ const DOWN = ['cause.down', 'a'] as const;
 const PAUSED = ['cause.paused', 'b'] as const;
 const TAKEOVER = ['cause.takeover', 'a'] as const;
 
-/** Times are in ms. */
+/** Builds a sampled lag and a way to get its spikes. Times are in ms. */
 function sampled(until: number, steps: readonly Step[], ...holds: Held[]) {
   const { track, log } = sampledLag(until, steps, ...holds);
   return { track, spikes: (from = 0) => spikesOf(track, log, from * MS, until * MS) };

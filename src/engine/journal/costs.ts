@@ -11,16 +11,25 @@ import type { Hold, Track } from './cause-log.ts';
 
 type Said = Pick<CostCause, 'says'>;
 
-/** A peak is a spike if it exceeds the usual lag by this much, and by this share. Without a failure or a slow view behind it, by twice that. */
+/**
+ * A lag peak is a spike if it exceeds the normal lag by `us`, and by the fraction `share`. Without a failure or a slow view as its cause,
+ * it needs twice that.
+ */
 const SPIKE = { us: 150_000, share: 1 / 8 };
-/** The first checkpoints also wait for elections and for a scan, on any timers for up to about this long. */
+/**
+ * The lag allowed at a changefeed's start. Its first checkpoints also wait for elections and for a scan, for up to about this long on any
+ * timers.
+ */
 const START_US = 2_200_000;
-/** A second failure is named if it has held for this share of the first one's time, and a step alone for this share of the rise. */
+/**
+ * A second failure is named if it has lasted this fraction of the first one's time. A recovery step alone is named if it explains this
+ * fraction of the lag's rise.
+ */
 const SHARE = 1 / 4;
-/** A spike is followed back for at most so many peaks, since a lasting fault can keep it open for an hour. */
+/** A spike is followed back for at most this many peaks, since a lasting fault can keep it going for an hour. */
 const EARLIER_PEAKS_MAX = 100;
 
-/** The times in which something kept writes, or a reader, waiting. One that began before `from` is told whole. */
+/** Returns the periods in which writes, or a reader, were kept waiting. A period that began before `from` is returned whole. */
 export function outagesOf(track: Track, from: SimTime, to: SimTime): Cost[] {
   const outages: { from: SimTime; to: SimTime; holds: Hold[] }[] = [];
   for (const hold of track.between(0, to).sort((a, b) => a.from - b.from)) {
@@ -43,7 +52,7 @@ export function outagesOf(track: Track, from: SimTime, to: SimTime): Cost[] {
       from: outage.from,
       to: outage.to,
       peak: null,
-      // A later failure may hide the one that began the outage, although that still holds.
+      // Prefer the failure that began the outage: a later one may hide it although it still lasts.
       causes: mainOf(
         causes,
         causes.find(({ isFailure }) => isFailure),
@@ -53,8 +62,8 @@ export function outagesOf(track: Track, from: SimTime, to: SimTime): Cost[] {
 }
 
 /**
- * The spikes of a lag. One ends when the lag is as usual again, or when another failure takes over. One that began before `from` is
- * told whole.
+ * Returns the spikes of a lag. A spike ends when the lag is normal again, or when another failure takes over. A spike that began before
+ * `from` is returned whole.
  */
 export function spikesOf(track: Track, log: AgeLog, from: SimTime, to: SimTime): Cost[] {
   const spikes: (Cost & { readonly peak: Peak })[] = [];
@@ -73,7 +82,7 @@ export function spikesOf(track: Track, log: AgeLog, from: SimTime, to: SimTime):
       spikes.push({ of: track.of, id: track.id, from: begins, to: peak.at, peak, causes });
       continue;
     }
-    // The oldest change may be younger than the failure by now, but the backlog that it left is still its doing.
+    // Keep the earlier causes: the oldest pending change may now be younger than the failure, but the failure still caused the backlog.
     const merged = [
       ...causes,
       ...last.causes.filter((old) => !causes.some((each) => haveSameRoot(each, old))),
@@ -89,18 +98,21 @@ export function spikesOf(track: Track, log: AgeLog, from: SimTime, to: SimTime):
   return spikes.filter((spike) => spike.to > from);
 }
 
-/** Above 1, a peak is raised. */
+/** How far a peak exceeds the normal lag, as a multiple of the spike threshold. Above 1 the peak counts as raised. */
 function heightOf(track: Track, peak: LagPoint): number {
   const usualUs = Math.max(track.usualUs(peak.at), track.isStarting(peak) ? START_US : 0);
   return (peak.us - usualUs) / Math.max(SPIKE.us, SPIKE.share * usualUs);
 }
 
-/** Of a cause that is no failure. Within a spike it need not explain much, since the causes before it have a share. */
+/**
+ * True if a cause that is not a failure explains a raised peak. Within an ongoing spike it need not explain much, since earlier causes
+ * account for a part.
+ */
 function isRaisedBy({ says, us }: CostCause, peak: Peak, height: number, isWithin: boolean): boolean {
   return (height > 2 || says[0] === 'cause.view-slow') && (isWithin || us > SHARE * (peak.us - peak.usualUs));
 }
 
-/** Goes back from a moment for as long as the peaks are raised. */
+/** Steps back from `from` over raised peaks, and returns the time just before the earliest of them. */
 function calmBefore(track: Track, log: AgeLog, from: SimTime): SimTime {
   let at = from;
   for (let i = 0; i < EARLIER_PEAKS_MAX; i++) {
@@ -111,10 +123,10 @@ function calmBefore(track: Track, log: AgeLog, from: SimTime): SimTime {
   return at;
 }
 
-/** Leaves out ordinary work, and what is not known. */
+/** Returns the causes of the lag at a peak, leaving out ordinary work and unknown causes. */
 function causesAt(track: Track, { at, us: lagUs }: LagPoint): CostCause[] {
   const holds = track.between(at - lagUs, at);
-  // Rows also queue in a healthy cluster, behind each barrier.
+  // A small backlog is ordinary: rows also queue behind each barrier in a healthy cluster.
   const isOrdinary = ({ says: [kind] }: Hold) =>
     ORDINARY.has(kind) || kind === 'cause.unknown' || (kind === 'cause.backlog' && lagUs <= track.boundUs);
   return lagRows(track, at, lagUs).flatMap(({ cause, bars }) => {
@@ -127,7 +139,7 @@ function causesAt(track: Track, { at, us: lagUs }: LagPoint): CostCause[] {
   });
 }
 
-/** For as long as a cause held, another let nothing through anyway. */
+/** True if, for as long as this cause lasted, another cause blocked all progress anyway. */
 function isCovered(first: Hold, holds: readonly Hold[]): boolean {
   const end = holds.findLastIndex((hold) => haveSameRoot(hold, first));
   const before = holds[holds.indexOf(first) - 1];
@@ -140,7 +152,7 @@ function isCovered(first: Hold, holds: readonly Hold[]): boolean {
   return holds.slice(end + 1).some(({ blocksSince }) => blocksSince < first.from);
 }
 
-/** The steps of a recovery follow from a failure, so they are named after it, and only if they took longer. */
+/** Returns the one or two main causes. Recovery steps follow from a failure, so they are listed after it, and only if they took longer. */
 function mainOf(causes: readonly CostCause[], earliest?: CostCause): CostCause[] {
   const [first, ...rest] = causes.toSorted(
     (a, b) => Number(b.isFailure) - Number(a.isFailure) || b.us - a.us,
@@ -153,7 +165,10 @@ function mainOf(causes: readonly CostCause[], earliest?: CostCause): CostCause[]
   return second === undefined ? [first] : [first, second];
 }
 
-/** “Store 2 is down” adds nothing to “store 2 and store 3 are down”, nor a second process to a zone that is cut off. */
+/**
+ * True if `other` already covers `cause`: “store 2 is down” adds nothing to “store 2 and store 3 are down”, nor a second process to a zone
+ * that is cut off.
+ */
 function isAmong(cause: Said, other: Said): boolean {
   const told = failuresOf(other);
   return failuresOf(cause).every((each) => told.includes(each));

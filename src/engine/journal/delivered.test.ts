@@ -7,7 +7,7 @@ import { batchOf, raftOf, storeWith } from './testing.ts';
 const WAY = 'store-1>store-2';
 const APPEND = raftOf('MsgApp', { term: 6, index: 11, commit: 10, entries: [{}, {}] });
 const IN_FLIGHT = batchOf(99, WAY, [2, raftOf('MsgApp', { index: 40, snapshot: { index: 50 } })]);
-/** Its stores turn no message away. */
+/** A stub world whose stores reject no message. */
 const WORLD = {
   flight: (seq: number) => (seq === IN_FLIGHT.seq ? IN_FLIGHT : null),
   process: (id: string) => storeWith({ id, turnsAway: () => false }),
@@ -19,7 +19,7 @@ function deliveredOf(...batches: Delivery[]): Delivered {
   return delivered;
 }
 
-/** One append in each batch, of the Region that `regionOf` gives for its number. */
+/** Delivers `count` batches, each with one append for the Region that `regionOf` returns for its number. */
 const appends = (count: number, regionOf: (seq: number) => number) =>
   deliveredOf(...Array.from({ length: count }, (_, seq) => batchOf(seq, WAY, [regionOf(seq), APPEND])));
 const seqsIn = (delivered: Delivered, after = -1, favourite = 0) =>

@@ -9,18 +9,21 @@ import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
 import { isRefused, marksOf, raftLabel } from '../servers/flights.ts';
 
 const BATCHES_KEPT = 512;
-/** A column shows one exchange at a time, so a few of each Region are enough to choose from. */
+/** The most messages returned per Region. The page shows one exchange at a time in a Region's column, so a few are enough to choose from. */
 const ROWS_PER_REGION = 24;
 const ROWS_MAX = 400;
 
-/** The Raft batches that were delivered, held up or dropped last. A message flies for a millisecond, so pictures alone would miss most. */
+/**
+ * The most recent Raft batches that were delivered, held up or dropped. A message is in flight for about a millisecond, so frames alone
+ * would miss most.
+ */
 export class Delivered {
   private readonly batches: Delivery[] = [];
   private readonly prospects: Prospect[] = [];
   private readonly refused: (readonly RegionRaftMessage[])[] = [];
   private count = 0;
 
-  /** Called before the receiver has it. */
+  /** Records a batch. Call before the receiver handles it. */
   note(delivery: Delivery, prospect: Prospect, world: World): void {
     if (delivery.message.kind !== 'raft.batch') return;
     const slot = this.count++ % BATCHES_KEPT;
@@ -36,7 +39,7 @@ export class Delivered {
     this.count = 0;
   }
 
-  /** What a message in flight, or one of these, carries; null if it is neither. */
+  /** Returns the content of a Raft message that is in flight or was recently recorded; null otherwise. */
   contentOf({ seq, region, label }: MessageName, world: World): RaftMessageContent | null {
     const delivery =
       world.flight(seq) ?? this.batches.find((each, slot) => slot < this.count && each.seq === seq);
@@ -56,7 +59,10 @@ export class Delivered {
     };
   }
 
-  /** Messages that came to their end after `after`, oldest first. Those of `favourite` are never crowded out by other Regions. */
+  /**
+   * Returns the messages that were delivered, held up or dropped after `after`, oldest first. Those of the Region `favourite` are never
+   * crowded out by other Regions.
+   */
   since(after: SimTime, favourite: RegionId): RaftMessageRow[] {
     const rows: RaftMessageRow[] = [];
     const taken = new Map<RegionId, number>();

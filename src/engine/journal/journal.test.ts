@@ -11,10 +11,10 @@ import { recordOf } from './testing.ts';
 
 const atStart = scriptsOn(tinyScenario(NO_CHANGEFEED), 0);
 
-/** A write's start and latency in µs, and its ending; null while it is under way. */
+/** A write's start and latency in µs, and how it ended; null while it is under way. */
 type Write = readonly [at: number, us: number, how?: WriteEnding | null];
 
-/** A journal that has been told of these writes, whose requests count from 0. A write waits from 50 ms on. */
+/** Builds a journal with these writes, whose request ids count from 0. A write counts as waiting from 50 ms on. */
 function journalOf(writes: readonly Write[] = []) {
   const { run } = atStart();
   const journal = new Journal(50 * MS, new Meter(run));
@@ -61,7 +61,7 @@ describe('a window', () => {
     const [first, second] = [0, 100 * MS].map((from) =>
       window(from, from + 1_800 * MS).writes.filter(({ at }) => at >= 100 * MS && at < 1_700 * MS),
     );
-    // Every fourth of these 1,600.
+    // The sample has every fourth of these 1,600 writes.
     expect(first?.length).toBeCloseTo(400, -2);
     expect(second).toEqual(first);
   });

@@ -18,20 +18,20 @@ import type { Track } from './cause-log.ts';
 import { outagesOf, spikesOf } from './costs.ts';
 import { slowestOf } from './slowest.ts';
 
-/** More dots than this merge into a band anyway. */
+/** The most writes sent for the chart. More dots than this would merge into a band anyway. */
 const WRITES_SHOWN = 500;
 const WAITERS_SHOWN = 150;
-/** The line of the slowest writes has a point this often, and in a zoomed chart at least so many points. */
+/** The chart's line of the slowest writes has a point every `everyUs`, and in a zoomed chart at least `points` points. */
 const SLOWEST = { everyUs: 250_000, points: 4 };
-/** Copies are drawn for a moment only. */
+/** How many of the newest rows copied to a target are kept. The page draws each only briefly. */
 const COPIES_KEPT = 4_000;
 const COPIES_SHOWN = 12;
 
 type Numbered<T> = T & { readonly n: TraceRecord['n'] };
 
 /**
- * What clients and changefeeds experienced, write by write and checkpoint by checkpoint. The trace itself keeps only its newest
- * records, which a busy run fills in a tenth of a second.
+ * Records what clients and changefeeds experienced, write by write and checkpoint by checkpoint. The trace cannot serve for this: it keeps
+ * only its newest records, which a busy run fills in a tenth of a second.
  */
 export class Journal {
   private readonly causes = new CauseLog();
@@ -41,12 +41,12 @@ export class Journal {
   constructor(
     readonly waitsUs: number,
     readonly meter: Meter,
-    /** Null without readers, and in a branch. */
+    /** The history of reads; null in a run without readers, and in a branch. */
     readonly reads: ReadHistory | null = null,
     readonly writes = new WriteLog(),
   ) {}
 
-  /** Takes the run's writes and steps. Whoever listens to its records passes the new ones to `note`. */
+  /** Subscribes to the run's writes and steps. The run's record listener must pass new records to `note`. */
   follow(run: Run): void {
     run.onStep = () => this.meter.onStep(run);
     run.onWrite = (event) => {
@@ -71,7 +71,7 @@ export class Journal {
     this.causes.sample(run, this.meter);
   }
 
-  /** Forgets everything beyond the place of a run. */
+  /** Discards everything beyond the run's current position. */
   truncate(run: Run): void {
     const length = run.world.traceLength;
     this.writes.truncate(placeOf(run));
@@ -82,12 +82,12 @@ export class Journal {
     this.splits = this.splits.filter(({ n }) => n < length);
   }
 
-  /** The journal for a copy of the run at an earlier place: it knows what was under way then. */
+  /** Returns a journal for a copy of the run at an earlier position, with the writes that were under way then. */
   branch(run: Run): Journal {
     return new Journal(this.waitsUs, new Meter(run, this.meter), null, this.writes.branch(placeOf(run)));
   }
 
-  /** The write behind the figure `slowestWriteMs`. The log drops old writes, but the meter keeps the long ones. */
+  /** Returns the write that the metric `slowestWriteMs` refers to. The write log drops old writes, but the meter keeps the slow ones. */
   slowestWrite(from: SimTime, to: SimTime): WriteId | null {
     const counts = (write: WriteRow) =>
       (write.until !== null && !hasFailed(write)) || latencyOf(write, to) > this.waitsUs;
@@ -101,7 +101,7 @@ export class Journal {
     return slowest === undefined ? null : { request: slowest.request, at: slowest.at };
   }
 
-  /** The worst lag of one changefeed or view, or else of any. */
+  /** Returns when the lag was worst for the changefeed or view `only`, or for any if `only` is null. */
   worstLag(from: SimTime, to: SimTime, only: string | null): LagId | null {
     const logs = [...this.meter.measuredLags(from, to), ...this.meter.views];
     const [worst] = logs
@@ -112,7 +112,7 @@ export class Journal {
     return worst === undefined ? null : { id: worst.id, at: worst.at };
   }
 
-  /** Null if there was no such changefeed or view then. */
+  /** Returns the breakdown of a lag by cause; null if the changefeed or view did not exist at that time. */
   lagWaterfall({ id, at }: LagId): LagWaterfall | null {
     for (const track of this.causes.tracks) {
       const us = track.id === id ? (this.lagOf(track)?.ageAt(at) ?? null) : null;
@@ -129,7 +129,7 @@ export class Journal {
     });
   }
 
-  /** The figures and the costs count from `shownFrom`. */
+  /** Returns the journal for a time range. Its metrics and costs count from `shownFrom`. */
   window(run: Run, from: SimTime, to: SimTime, shownFrom = from): JournalWindow {
     const { writeP50Ms, failedWrites } = measure(
       this.meter.stretch(run, shownFrom, Math.min(to, run.world.now)),
@@ -182,14 +182,17 @@ function sampleOf(
     if (waits(write)) return everyWaiter;
     return isShown(write) ? everyShown : every;
   };
-  // By start, not by place in the window: a write stays in the sample while the window slides over it.
+  // Sample by a hash of each write's start, not by its index, so that a write stays in the sample while the window slides.
   return {
     writes: writes.filter((write) => hashOf(write) % strideOf(write) === 0),
     isSample: everyWaiter > 1,
   };
 }
 
-/** A power of two, so that a thinner sample is part of the thicker one. */
+/**
+ * Returns the sampling stride that reduces `count` to at most `wanted`. It is a power of two, so that a sparser sample is a subset of a
+ * denser one.
+ */
 function strideFor(count: number, wanted: number): number {
   let stride = 1;
   while (count / stride > wanted) stride *= 2;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { slowestOf } from './slowest.ts';
 
-/** Of writes that are given as the moment of their end and their latency, with intervals of 100 µs. */
+/** Returns the line through the slowest writes, in intervals of 100 µs. Each write is given as its end time and latency. */
 function lineThrough(...writes: readonly (readonly [until: number, us: number])[]) {
   const rows = writes.map(([until, us]) => ({ at: until - us, until }));
   return slowestOf(rows, 100).map(({ at, us }) => [at, us]);

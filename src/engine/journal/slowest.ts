@@ -1,11 +1,11 @@
 import type { LagPoint, WriteRow } from '../../model/journal.ts';
 
-/** A peak stands alone if it took this many times as long as any write up to the line's next point. */
+/** A peak counts as isolated if it took this many times as long as any write up to the line's next point. */
 const LONE_PEAK = 1.5;
 
 /**
- * The points of a line through the slowest writes: the slowest that ended in each interval of `bucketUs`. It also has the writes
- * right before and after a lone peak, since a slope to the next point would claim that the writes under it were slow.
+ * Returns the points of a line through the slowest writes: the slowest that ended in each interval of `bucketUs`. It also includes the
+ * writes right before and after an isolated peak, since a slope to the next point would suggest that the writes under it were slow.
  */
 export function slowestOf(writes: readonly Pick<WriteRow, 'at' | 'until'>[], bucketUs: number): LagPoint[] {
   const ended = writes

@@ -11,11 +11,11 @@ import { StoreActor } from '../../systems/tikv/index.ts';
 import { AgeLog } from '../figures/age-log.ts';
 import { Track } from './cause-log.ts';
 
-/** Hand-made records, messages and lags. Tests only. */
+/** Test helpers that build records, messages and lags. */
 
 type Stub<T> = { readonly [K in keyof T]?: Stub<T[K]> };
 
-/** A value with only the fields that the code under test reads. Their names and types are still checked. */
+/** Builds a value with only the fields that the code under test reads. Their names and types are still checked. */
 export function stub<T>(fields: Stub<NoInfer<T>>): T {
   return fields as T;
 }
@@ -23,7 +23,7 @@ export function stub<T>(fields: Stub<NoInfer<T>>): T {
 /** An event with only the fields that a test is about. */
 export type PartialEvent = { [K in TraceKind]: { readonly kind: K } & Partial<EventOf<K>> }[TraceKind];
 
-/** The record's number is its time, unless `more` has another. */
+/** Builds a trace record. Its number equals its time, unless `more` overrides it. */
 export function recordOf(at: SimTime, event: PartialEvent, more: Partial<TraceRecord> = {}): TraceRecord {
   return { n: at, at, by: '', item: 0, cause: 0, event: event as TraceEvent, ...more };
 }
@@ -34,7 +34,7 @@ export function raftOf(type: RaftMessage['type'], fields: object = {}): RaftMess
   return stub<RaftMessage>({ type, ...empty, ...fields });
 }
 
-/** Batch `seq` is sent at `seq` × 10 µs along a way such as `store-1>store-2`, and takes 5 µs. */
+/** Builds Raft batch `seq`, which is sent at `seq` × 10 µs along a route such as `store-1>store-2`, and takes 5 µs. */
 export function batchOf(
   seq: number,
   way: string,
@@ -45,7 +45,7 @@ export function batchOf(
   return stub<Delivery>({ seq, from, to, sentAt: 10 * seq, dueAt: 10 * seq + 5, message });
 }
 
-/** The process of a store that has nothing but these methods. */
+/** Builds a stub store process whose actor has only these methods. */
 export function storeWith(methods: object): Process {
   const actor: Process['actor'] = Object.assign(Object.create(StoreActor.prototype) as StoreActor, methods);
   return { actor } as Process;
@@ -55,18 +55,18 @@ export function causeSince(sinceMs: number, says: CauseStatement, more: Partial<
   return { says, who: [], fault: null, sinceMs, end: 'step', endsAtMs: null, chain: [], ...more };
 }
 
-/** A cause that every sample finds, from and to a time in ms. */
+/** A cause that every sample finds between two times in ms. */
 export type Held = readonly [from: number, to: number, says: CauseStatement, more?: Partial<Cause>];
-/** A step of the checkpoint, and its age after it, in ms. */
+/** The time at which the checkpoint advances, and its age afterwards, in ms. */
 export type Step = readonly [at: number, age: number];
 
 const [BOUND_US, STEP_US] = [4_000 * US_PER_MS, 1_000 * US_PER_MS];
 const BIRTH: Step = [100, 100];
 
-/** With these steps, a lag peaks at 1.5 s every second. That is known as the usual lag from 3 s on. */
+/** Checkpoint steps with which the lag peaks at 1.5 s every second. That is known as the normal lag from 3 s on. */
 export const CALM = [1_000, 2_000, 3_000, 4_000].map((at): Step => [at, 500]);
 
-/** A lag that is sampled every 100 ms up to `untilMs`. In a healthy cluster it steps every second, and stays below 4 s. */
+/** Builds a lag that is sampled every 100 ms up to `untilMs`. In a healthy cluster it steps every second, and stays below 4 s. */
 export function sampledLag(untilMs: number, steps: readonly Step[], ...holds: Held[]) {
   const [track, log] = [new Track('view', 'v'), new AgeLog()];
   for (let at = 100; at <= untilMs; at += 100) {

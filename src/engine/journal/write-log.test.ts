@@ -6,7 +6,7 @@ import { WriteLog } from './write-log.ts';
 
 const TS = composeTs(7, 0);
 
-/** Write events, like records, have their times as their numbers here. */
+/** In these tests, the number of a write event or record equals its time. */
 const began = (at: number, request: number) =>
   ({ is: 'began', n: at, at, request, op: 'put', key: 'k' }) as const;
 const ended = (at: number, request: number, how: WriteEnding = 'acked') =>

@@ -7,12 +7,12 @@ import type { Ts } from '../../model/ts.ts';
 import type { WriteEvent } from '../outcome/service.ts';
 import type { WriteEnding } from '../../model/request.ts';
 
-/** About 3 MB. The chart shows older writes as a band, from the series. */
+/** The most writes kept, about 3 MB. The chart shows older writes as a band, from the time series. */
 const KEPT_MAX = 20_000;
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** Each change remembers its record or its write event, so that a new future can take it back. */
+/** One write in the log. Each change stores the number of its record or write event, so that it can be undone when the future is discarded. */
 interface Entry extends Mutable<Omit<WriteRow, 'ts' | 'retries' | 'outcome' | 'isAborted'>> {
   outcome: WriteEnding | null;
   readonly first: WriteEvent['n'];
@@ -21,7 +21,7 @@ interface Entry extends Mutable<Omit<WriteRow, 'ts' | 'retries' | 'outcome' | 'i
   retries: readonly Mark[];
 }
 
-/** A place in a run: so many records and write events lie before it. */
+/** A position in a run, as the number of trace records and write events before it. */
 export interface Place {
   readonly records: number;
   readonly writes: number;
@@ -32,7 +32,7 @@ interface Mark {
   readonly at: SimTime;
 }
 
-/** A write gets a new timestamp with each attempt that reaches a leader. */
+/** A timestamp that a write was given. It gets a new one with each attempt that reaches a leader. */
 interface Stamp extends Mark {
   readonly ts: Ts;
   readonly earlier: Stamp | null;
@@ -40,16 +40,16 @@ interface Stamp extends Mark {
 
 const NO_RETRIES: readonly Mark[] = [];
 
-/** The newest writes of all clients: their beginnings and ends as the service has them, and their steps from the trace. */
+/** The newest writes of all clients. Their starts and ends come from the clients' write events, and their steps from the trace. */
 export class WriteLog {
   /** Writes that were requested before this moment have been dropped. */
   keptFrom: SimTime = 0;
-  /** How many write events it has had. */
+  /** How many write events the log has received. */
   private events = 0;
   private entries: Entry[] = [];
   private readonly open = new Map<number, Entry>();
 
-  /** A replay tells events again. */
+  /** Records the start or end of a write. Events that a replay repeats are ignored. */
   noteWrite(event: WriteEvent): void {
     if (event.n < this.events) return;
     this.events = event.n + 1;
@@ -74,7 +74,7 @@ export class WriteLog {
     }
   }
 
-  /** Forgets everything from a place on. */
+  /** Discards everything from the given position on. */
   truncate({ records, writes }: Place): void {
     this.events = writes;
     while ((this.entries.at(-1)?.first ?? -1) >= writes) this.entries.pop();
@@ -87,7 +87,7 @@ export class WriteLog {
     }
   }
 
-  /** A log of its own that holds the writes which were under way at a place. */
+  /** Returns a new log with the writes that were under way at `place`. */
   branch(place: Place): WriteLog {
     const log = new WriteLog();
     log.entries = this.entries
@@ -97,7 +97,7 @@ export class WriteLog {
     return log;
   }
 
-  /** The writes that were under way at some moment from `from` to `to`, as they stood at `to`. */
+  /** Returns the writes that were under way at some moment from `from` to `to`, in their state at `to`. */
   between(from: SimTime, to: SimTime): WriteRow[] {
     const rows: WriteRow[] = [];
     for (const { request, at, op, key, stamp, until, outcome, retries } of this.entries) {

@@ -19,14 +19,17 @@ import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 import { AckedWrites } from './writes.ts';
 
-/** A person is needed if some Region has taken no write for this long at the end. */
+/** An operator is needed if, at the end of the run, some Region has accepted no write for this long. */
 const STOPPED_US = 20 * US_PER_S;
 const SETTLED_US = 10 * US_PER_S;
-/** How long the step of a person is given, and how long the run goes on once writes are back. */
+/** How long an operator's remedy may take (`STEP_US`), and how long the run continues once writes are back (`AFTER_STEP_US`). */
 const STEP_US = 60 * US_PER_S;
 const AFTER_STEP_US = 5 * US_PER_S;
 
-/** Rests, fails, and is watched. If writes do not come back, it then plays the step that a person would take, where the model has one. */
+/**
+ * Plays one failure of a layout: runs it healthy, injects the failure, and observes. If writes do not come back, it plays the operator's
+ * remedy, if the model has one.
+ */
 export function playFailure(
   job: LayoutJob,
   failure: LayoutFailure,
@@ -40,14 +43,14 @@ export function playFailure(
   engine.advance(FAILS_AT);
   for (const action of actionsOf(job.layout, failure, engine.frame())) {
     const done = engine.act(action);
-    // A zone that holds nothing cannot be killed, and is lost all the same.
+    // Killing an empty zone is refused, but the zone counts as lost all the same.
     if (!done.ok && action.do !== 'killAz')
       return fail(`${formatAction(action)}: ${put(done.error, english)}`);
   }
   engine.advance(WATCHED_UNTIL);
   const frame = engine.frame();
   const { outcome, latency } = engine.report();
-  // Cached timestamps can keep a light raw load going for longer than it is watched.
+  // Also check PD's majority: cached timestamps can keep a light raw load going for longer than the run is observed.
   const needsPerson = writes.allServedAfter(WATCHED_UNTIL - STOPPED_US) === null || !hasPdMajority(frame);
   const remedy = needsPerson ? remedyFor(frame) : null;
   const regions = regionCount(job.layout);
@@ -116,7 +119,7 @@ function hasMajorities(frame: Frame): boolean {
   });
 }
 
-/** With etcd as a process of its own, that must run, and any one member. */
+/** True if PD can serve. With etcd as a separate process, that takes etcd and any one PD member; otherwise a majority of members. */
 function hasPdMajority({ processes }: Frame): boolean {
   const own = (kind: string) => processes.filter((each) => each.kind === kind && each.cluster === 'upstream');
   const running = (kind: string) => own(kind).filter(({ health }) => health === 'up').length;
@@ -124,7 +127,7 @@ function hasPdMajority({ processes }: Frame): boolean {
   return needsEtcd ? running('etcd') > 0 && running('pd') > 0 : 2 * running('pd') > own('pd').length;
 }
 
-/** The model cannot rebuild PD, nor switch without a redo log. */
+/** Returns the action that carries out a remedy; null if there is none. The model cannot rebuild PD, nor switch clusters without a redo log. */
 function stepFor(remedy: Remedy | null, { stores }: Frame): Action | null {
   if (remedy === 'switch') return { do: 'recover', way: 'redo' };
   if (remedy !== 'remove-failed-stores') return null;
@@ -149,7 +152,7 @@ function playStep(engine: Engine, action: Action | null, writes: AckedWrites): F
   };
 }
 
-/** What Regions without a majority have lost is known only once they have been recovered. */
+/** The number of lost writes; null while unknown. What Regions without a majority have lost is known only once they are recovered. */
 function lostWrites({ service }: Outcome, frame: Frame, step: FailureRun['step']): number | null {
   const isKnown = frame.recovery !== null || hasMajorities(frame) || (step?.writesAfterMs ?? null) !== null;
   return isKnown ? service.lost : null;
@@ -170,7 +173,7 @@ function regionsWithGap({ service: { gaps } }: Outcome, all: number): number {
   return Math.min(all, new Set(gaps.flatMap(({ regions }) => regions)).size);
 }
 
-/** Those that overlap as one. */
+/** Returns the gaps in service, with overlapping gaps merged. */
 function gapsOf({ service }: Outcome): FailureRun['gaps'] {
   const joined: [number, number | null][] = [];
   for (const { fromMs, untilMs } of service.gaps.toSorted((a, b) => a.fromMs - b.fromMs)) {

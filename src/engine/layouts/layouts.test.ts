@@ -31,7 +31,7 @@ function layoutWith(cluster: object): ScenarioDoc {
   return layout.value;
 }
 
-/** Three or five voters and as many members of PD in two or three cities, led from one zone. */
+/** Draws a random layout: three or five voters and as many PD members, in two or three cities, led from one zone. */
 function drawLayout(rng: Rng): ScenarioDoc {
   const cities = ['a', 'b', 'c'].slice(0, rng.between(2, 3));
   const zones = cities.flatMap((city) => ['1', '2'].slice(0, rng.between(1, 2)).map((n) => city + n));
@@ -89,7 +89,7 @@ describe.each(partOf([1, 2, 3, 4]))('a random layout agrees with arithmetic: see
 
   test('a store that leads costs an election timeout or more', () => {
     const { electionTicks, tickUs, heartbeatTicks } = layout.config.raft;
-    // Its followers last heard from it up to a heartbeat earlier.
+    // The followers last heard from the leader up to a heartbeat before it failed.
     expect(failed(layout, 'store:a1').withoutServiceMs).toBeGreaterThan(
       ((electionTicks - heartbeatTicks) * tickUs) / 1_000,
     );

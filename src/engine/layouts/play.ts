@@ -20,7 +20,10 @@ export function playLayoutJob(job: LayoutJob): LayoutAnswer {
   return zone === undefined ? fail(`there is no failure ${job.run}`) : playRest(job, zone.id);
 }
 
-/** The first half is left out: it has the elections, and opens the accounts. */
+/**
+ * Measures a healthy layout with its clients in `zone`. The run's first half is left out, since it has the elections and opens the
+ * accounts.
+ */
 function playRest(job: LayoutJob, zone: ZoneId): LayoutAnswer {
   const built = createEngine(loaded(job, zone, 2 * FAILS_AT), { history: false });
   if (!built.ok) return built;

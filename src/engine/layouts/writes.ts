@@ -9,11 +9,11 @@ import { medianOf } from '../../scenario/layouts/cells.ts';
 interface Write {
   readonly at: SimTime;
   readonly us: number;
-  /** Its place in key order. */
+  /** The index of the write's Region in key order. */
   readonly region: number;
 }
 
-/** The writes that the application had acknowledged. */
+/** The writes that were acknowledged to the application. */
 export class AckedWrites {
   private readonly writes: Write[] = [];
   private readonly splitKeys: readonly string[];
@@ -33,12 +33,12 @@ export class AckedWrites {
     this.writes.push({ at, us: event.latencyUs, region });
   }
 
-  /** Of those that ended in `[from, to)`; null without any. */
+  /** The median latency of the writes that ended in `[from, to)`; null if there are none. */
   medianMs(from: SimTime, to: SimTime): number | null {
     return medianMsOf(this.between(from, to));
   }
 
-  /** The greatest of the Regions' medians. */
+  /** The largest of the Regions' median write latencies in `[from, to)`; null if there are no writes. */
   slowestMs(from: SimTime, to: SimTime): number | null {
     const writes = this.between(from, to);
     const regions = new Set(writes.map(({ region }) => region));
@@ -58,7 +58,7 @@ export class AckedWrites {
     return new Set(this.between(from, Infinity).map(({ region }) => region)).size;
   }
 
-  /** When every Region had taken a write after `from`; null if some has not. */
+  /** The time by which every Region had accepted a write after `from`; null if some Region has not. */
   allServedAfter(from: SimTime): SimTime | null {
     const waiting = new Set([0, ...this.splitKeys.map((_, i) => i + 1)]);
     return (
@@ -72,7 +72,7 @@ export class AckedWrites {
   }
 }
 
-/** To a tenth of a millisecond. */
+/** The median latency in ms, rounded to a tenth. */
 function medianMsOf(writes: readonly Write[]): number | null {
   const median = medianOf(writes.map(({ us }) => us));
   return median === null ? null : Math.round((10 * median) / US_PER_MS) / 10;

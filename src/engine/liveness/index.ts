@@ -16,29 +16,30 @@ import { appliedInAll, unequalRegions } from '../servers/replicas.ts';
 import { hasDisk, isStore, storeActor } from '../servers/stores.ts';
 import { answers, type Probe, probesOf, readsOf, requestOf } from './probes.ts';
 
-/** An SQL sink waits up to a minute before its next try, on any timers. */
+/** The longest backoff to allow for: an SQL sink waits up to a minute before its next attempt, on any timers. */
 const BACKOFF_MAX_US = 65 * US_PER_S;
 
-/** What `expectRecovery` still waits for. Replaced, never changed. */
+/** What `expectRecovery` still waits for. Immutable: each change makes a new object. */
 export interface Demand {
-  /** Those without an answer. */
+  /** The probes that have no answer yet. */
   readonly probes: readonly Probe[];
-  /** The run's count of steps forward, and when it last grew. */
+  /** The run's progress counter (`steps`), and when it last grew (`steppedAt`). */
   readonly steps: number;
   readonly steppedAt: SimTime;
-  /** So long without a step is a hang. */
+  /** This long without progress counts as a hang. */
   readonly patienceUs: number;
 }
 
 export function demandRecovery({ scenario, world, standing, progress }: Stage): void {
-  // After a disaster the recovery has its own probe, and after a switchover the first cluster takes no writes.
+  // Send no probes after a disaster, whose recovery has its own, and no writes after a switchover, when the former upstream cluster takes
+  // none.
   const regions = standing.lost ? [] : [...pdOf(world).state.regions()];
   const mayWrite = (standing.failover?.switched ?? null) === null;
   const probes = regions.flatMap(({ region }) => [
     ...readsOf(region, progress.keysWritten),
     ...probesOf(region, scenario, mayWrite),
   ]);
-  // A wait that doubles is at most as long as the trouble before it.
+  // An exponential backoff is at most as long as the failure before it, and so as the run so far.
   const patienceUs = Math.max(stuckAfterUs(scenario), Math.min(world.now, BACKOFF_MAX_US));
   standing.demand = { probes, steps: -1, steppedAt: world.now, patienceUs };
   send(probes, world);
@@ -50,14 +51,17 @@ export function followDemand(demand: Demand, event: TraceEvent): Demand {
     : demand;
 }
 
-/** Called with each sample. Null once the verdict is in the trace. A run that is slow but makes progress has no verdict yet. */
+/**
+ * Call at each sample. Returns null once the verdict, recovered or stuck, is traced. A run that is slow but makes progress has no verdict
+ * yet.
+ */
 export function judgeDemand(demand: Demand, run: Run): Demand | null {
   const { world, conductor, watch } = run;
   const why = whyNotRecovered(demand, run);
-  // A replica that is far behind may take long to catch up.
+  // Applied entries count as progress, since a replica that is far behind may take long to catch up.
   const steps =
     watch.progress.steps + (why?.[0] === 'replicas-differ.region' ? appliedInAll(why[1], world) : 0);
-  // A rolling restart may rightly wait a minute for each store whose leaders cannot leave.
+  // A rolling restart may legitimately wait a minute for each store whose leaders cannot leave.
   const isProgressing =
     steps !== demand.steps ||
     conductor.rolling !== null ||
@@ -73,7 +77,7 @@ export function judgeDemand(demand: Demand, run: Run): Demand | null {
   return isProgressing ? { ...demand, steps, steppedAt: world.now } : demand;
 }
 
-/** A workload has not begun, or is in a long pause. */
+/** True if a workload has not begun, or is in a long pause. */
 function isAsleep({ world, scenario, watch }: Run): boolean {
   return (
     scenario.workload.length > 0 &&
@@ -114,7 +118,7 @@ function leakIn({ world, conductor }: Run): ViolationStatement | null {
   return holder === undefined ? null : ['not-drained.leak', holder.id];
 }
 
-/** A fault, process or changefeed that a command could put right. */
+/** Returns the id of a fault, process or changefeed that a command could still heal, restart or resume. */
 function unhealedIn({ world, conductor }: Run): string | undefined {
   if (conductor.lost) return conductor.faults[0]?.id;
   const away = [...world.allProcesses()].find(

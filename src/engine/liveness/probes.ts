@@ -18,15 +18,15 @@ export interface Probe {
 const LOCK_TTL_MS = 300;
 
 /**
- * A write and a read of one key in the Region. Where a write would be data that the scenario has no place for, such as a raw key in a
- * changefeed of tables, there is only the read. That needs a leader with a majority too.
+ * Returns a write and a read of one key in the Region. If a write would not fit the scenario, such as a raw key in a changefeed of tables,
+ * returns only the read, which also needs a leader with a majority.
  */
 export function probesOf(region: Region, { workload, cluster }: ScenarioDoc, mayWrite: boolean): Probe[] {
   const probe = (op: Probe['op'], key: string): Probe => ({ region: region.id, key, op });
   const holds = (key: string): boolean => rangeContains(region, encodeRawKey(key));
   const first = region.startKey === '' ? '' : decodeRawKey(region.startKey);
   const hasRawKeys = !isTableKey(region.startKey);
-  // No workload has a key that ends in this.
+  // No workload has a key that ends in `!`.
   const own = `${first}!`;
   if (
     mayWrite &&
@@ -48,7 +48,7 @@ export function probesOf(region: Region, { workload, cluster }: ScenarioDoc, may
   return [probe(hasRawKeys ? 'get' : 'read', first === '' ? own : first)];
 }
 
-/** A read of each of these keys that the Region holds. Data that was lost after the load's last read would go unnoticed otherwise. */
+/** Returns a read of each of `keys` in the Region. Otherwise data lost after the workload's last read would go unnoticed. */
 export function readsOf(region: Region, keys: ReadonlySet<string>): Probe[] {
   return [...keys]
     .filter((key) => rangeContains(region, encodeRawKey(key)))

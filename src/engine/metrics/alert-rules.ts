@@ -2,15 +2,15 @@ import type { AlertGauge } from '../../model/frame.ts';
 import type { FamilyName, Sample } from './families.ts';
 import type { Series, Window } from './window.ts';
 
-/** A rule of TiCDC 8.5 (tiflow: metrics/alertmanager/ticdc.rules.yml). */
+/** An alert rule of TiCDC 8.5 (tiflow: metrics/alertmanager/ticdc.rules.yml). */
 export interface AlertRule {
   readonly alert: string;
-  /** As Prometheus is given it. */
+  /** The rule's PromQL expression. */
   readonly expr: string;
-  /** How long it must hold before anybody is told, s. */
+  /** How long the condition must hold before the alert fires, in seconds. */
   readonly forS: number;
   readonly summary: string;
-  /** The same without Prometheus: the rule holds for each reading that compares so with the threshold. */
+  /** Evaluates `expr` without Prometheus. The rule holds for each returned reading that satisfies `comparison` with `threshold`. */
   readonly reads: (window: Window) => readonly Reading[];
   readonly comparison: AlertGauge['comparison'];
   readonly threshold: number;
@@ -22,8 +22,8 @@ export interface Reading {
 }
 
 /**
- * All but two: nobody counts the bytes of a Go process here, or scans for ten minutes. `promtool` agrees with each of them on the
- * same values (`alerts.test.ts`).
+ * All of TiCDC's alert rules but two: the simulation has neither a Go process's memory nor scans of ten minutes. `promtool` agrees with
+ * each rule on the same values (`alerts.test.ts`).
  */
 export const ALERT_RULES: readonly AlertRule[] = [
   {
@@ -120,13 +120,13 @@ export function holds({ comparison, threshold }: AlertRule, value: number): bool
   return (comparison !== '==' && value > threshold) || (comparison !== '>' && value === threshold);
 }
 
-/** Over all captures; nothing where none has been read twice. */
+/** The ownership rate, summed over all captures; empty if no capture has been scraped twice. */
 function ownership(window: Window): readonly Reading[] {
   const rates = window.rates('ticdc_owner_ownership_counter', 240);
   return rates.length === 0 ? [] : [{ labels: {}, value: rates.reduce((total, rate) => total + rate, 0) }];
 }
 
-/** `measure(name[1m])` */
+/** Applies `measure` to the last minute of each series, like PromQL's `measure(name[1m])`. */
 function over(name: FamilyName, window: Window, measure: (series: Series) => number): readonly Reading[] {
   return window.last(name, 60).map((series) => ({ labels: series.labels, value: measure(series) }));
 }

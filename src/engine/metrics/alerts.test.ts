@@ -9,7 +9,7 @@ import { Alerts, SCRAPE_S } from './alerts.ts';
 import { FAMILIES, labelsText, type FamilyName, type Sample, type Scrape } from './families.ts';
 import { openMetrics } from './openmetrics.ts';
 
-/** `.ci/run` installs it, and says by this variable that nothing may be skipped. */
+/** True if `promtool` is missing. `.ci/run` installs it, and sets `NEEDS_PROGRAMS` so that nothing is skipped. */
 const absent = spawnSync('promtool', ['--version']).error !== undefined;
 const skipped = absent && env['NEEDS_PROGRAMS'] === undefined;
 
@@ -20,7 +20,7 @@ const CHANGEFEED = { ...CAPTURE, namespace: 'default', changefeed: 'cf-1' };
 const STORE = { instance: 'store-1' };
 const OTHER_STORE = { instance: 'store-2' };
 
-/** What each series may be; a value stays for minutes, so that rules hold for long enough, and now and then nobody answers. */
+/** The values that each series may take. A value stays for minutes, so that rules hold for long enough, and now and then a scrape has none. */
 const SERIES: readonly (readonly [FamilyName, Sample['labels'], readonly (number | 'rises')[]])[] = [
   ['ticdc_owner_ownership_counter', CAPTURE, ['rises', 0]],
   ['ticdc_owner_ownership_counter', OTHER_CAPTURE, ['rises', 0, 0]],
@@ -38,7 +38,7 @@ const SERIES: readonly (readonly [FamilyName, Sample['labels'], readonly (number
   ['tikv_cdc_captured_region_total', OTHER_STORE, [2]],
 ];
 
-/** The same each time (mulberry32). */
+/** A seeded random generator (mulberry32). */
 function randomFrom(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
@@ -66,7 +66,7 @@ function walk(seed: number): readonly Scrape[] {
   });
 }
 
-/** As `promtool test rules` is given a series: what is gone ends at once, as with a server that does not answer. */
+/** Formats the series as input for `promtool test rules`. A missing series ends at once, as with a server that does not answer. */
 function inputSeries(scrapes: readonly Scrape[]) {
   return SERIES.map(([name, labels]) => {
     const series = labelsText(labels);
@@ -113,7 +113,7 @@ describe.skipIf(skipped)('Prometheus (skipped without Debian’s prometheus)', (
     });
     expect(fired.size).toBeGreaterThan(6);
     const rules = ALERT_RULES.map(({ alert, expr, forS }) => ({ alert, expr, for: `${forS}s` }));
-    // All that is JSON is YAML.
+    // Write JSON, which is valid YAML.
     writeFileSync(join(folder, 'rules.yml'), JSON.stringify({ groups: [{ name: 'ticdc', rules }] }));
     const interval = `${SCRAPE_S}s`;
     const one = { interval, input_series: inputSeries(scrapes), alert_rule_test: expected };

@@ -7,18 +7,18 @@ import { labelsText } from './families.ts';
 import type { Scrape } from './families.ts';
 import { Window } from './window.ts';
 
-/** Prometheus reads and evaluates this often, as TiDB's tools set it up, s. */
+/** Prometheus's interval for scrapes and rule evaluation in seconds, as TiDB's tools configure it. */
 export const SCRAPE_S = 15;
 
 /**
- * The real alert rules, evaluated on what Prometheus would have read. They are meant for real clocks: where those of a run go ten times
- * faster, a second of it counts for ten, and no rule is changed.
+ * Evaluates the real alert rules on what Prometheus would have scraped. The rules assume production timers: if a run's timers are ten times
+ * faster, one of its seconds counts as ten, and no rule is changed.
  *
- *     scrape ──▶ window ──holds──▶ pending ──for so long──▶ firing
+ *     scrape ──▶ window ──holds──▶ pending ──for `forS`──▶ firing
  */
 export class Alerts {
   private window = new Window();
-  /** By rule and series: since which scrape it holds. */
+  /** For each rule and series whose condition holds, the time of the scrape since which it has held. */
   private since = new Map<string, number>();
   private scrapes = 0;
   private rows: readonly AlertRow[] = [];
@@ -29,18 +29,18 @@ export class Alerts {
 
   constructor(private readonly factor: number) {}
 
-  /** What would be fired now. */
+  /** The alerts that are firing now. */
   get firing(): readonly AlertRow[] {
     return this.rows;
   }
 
-  /** Called on a rhythm of simulated time. */
+  /** Scrapes the metrics and evaluates the rules if a scrape is due. Call at each sample. */
   sample(world: World, collector: Collector): void {
     if (world.now * this.factor < this.scrapes * SCRAPE_S * US_PER_S) return;
     this.read(collector.scrape(world));
   }
 
-  /** The next scrape: `SCRAPE_S` after the last one for the rules. */
+  /** Takes the next scrape, which the rules see as `SCRAPE_S` after the last one. */
   read(scrape: Scrape): void {
     const now = this.scrapes * SCRAPE_S;
     this.window.add(now, scrape, this.factor);

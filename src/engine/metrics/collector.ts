@@ -12,7 +12,7 @@ import { pdLeader, pdOf } from '../servers/pd.ts';
 import { isStore, storeActor } from '../servers/stores.ts';
 import type { FamilyName, Sample, Scrape } from './families.ts';
 
-/** As numbers (tiflow: cdc/model/changefeed.go, `ToInt`). */
+/** The numeric code of each changefeed state (tiflow: cdc/model/changefeed.go, `ToInt`). */
 const STATUS: Readonly<Record<string, number>> = {
   ...{ normal: 0, pending: 1, failed: 2, stopped: 3, finished: 4, removed: 5, warning: 6 },
 };
@@ -26,15 +26,15 @@ const SINK_TYPES: Readonly<Record<SinkKind, { readonly type: string; readonly ra
   blackhole: { type: 'RowSink', rawType: 'blackhole' },
 };
 
-/** Reads the metrics of all servers as Prometheus would: those that are down or stand still answer nothing. */
+/** Reads the metrics of all servers as Prometheus would. A server that is down or paused returns none. */
 export class Collector {
-  /** Rows sent, by capture and changefeed; gone with the capture's process. */
+  /** The rows sent, by capture and changefeed. A capture's counts are reset when it crashes. */
   private rowsSent = new Map<string, number>();
-  /** Time as the owner, µs. */
+  /** How long each capture has been the owner, in µs. */
   private owned = new Map<ProcessId, number>();
   private sampledAt = 0;
 
-  /** `hasRawKeys`: the run writes other keys than the rows of tables. */
+  /** `hasRawKeys` is true if the run writes keys other than the rows of tables. */
   constructor(private readonly hasRawKeys: boolean) {}
 
   observe(event: TraceEvent): void {
@@ -49,7 +49,7 @@ export class Collector {
       if (name.startsWith(`${event.process} `)) this.rowsSent.delete(name);
   }
 
-  /** Called on a rhythm of simulated time. */
+  /** Adds the time since the last call to the current owner's total. Call at each sample. */
   sample(world: World): void {
     const passedUs = world.now - this.sampledAt;
     this.sampledAt = world.now;
@@ -104,11 +104,11 @@ export class Collector {
     for (const row of changefeeds ?? []) {
       const { id, checkpointTs, resolvedTs, state, spans } = row;
       const status = STATUS[state];
-      // One that is still being created is not known to the owner.
+      // Skip a changefeed that is still being created, which the owner does not know yet.
       if (status === undefined) continue;
       const { add, addRaw } = seriesOf(id);
       add('ticdc_owner_status', status);
-      // TiKV-CDC has one state, `error`, for all that is tried again.
+      // TiKV-CDC has one state, `error`, for every error that is retried.
       addRaw('tikv_cdc_owner_status', state === 'warning' ? 1 : status);
       if (checkpointTs <= 1) continue;
       for (const [mark, ts] of [
@@ -129,7 +129,8 @@ export class Collector {
       const here = { capture: instance };
       add('ticdc_processor_num_of_tables', spans.length);
       addRaw('tikv_cdc_processor_num_of_keyspans', spans.length, here);
-      // What ends them takes the series along, before anybody can read it (tiflow: cdc/processor/processor.go, `Close`).
+      // The error counters stay 0: an error that ends a processor or sink deletes its series before a scrape can read it (tiflow:
+      // cdc/processor/processor.go, `Close`).
       add('ticdc_processor_exit_with_error_count', 0);
       addRaw('tikv_cdc_processor_exit_with_error_count', 0, here);
       add('ticdc_sink_execution_error', 0, { type });
@@ -171,7 +172,7 @@ function ofStore(instance: ProcessId, world: World): Sample[] {
   return samples;
 }
 
-/** As a clock on the wall has it. */
+/** The physical part of a timestamp as wall-clock time, in ms. */
 function wallMs(ts: Ts): number {
   return wireMs(physicalMs(ts));
 }

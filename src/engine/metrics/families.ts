@@ -1,12 +1,15 @@
-/** What a metric is, as the real products have it; what they leave out here measures nothing that is simulated. */
+/** A metric's type and help text, as in the real products. Their metrics that are left out here measure nothing that is simulated. */
 export interface Family {
   readonly type: 'gauge' | 'counter';
   readonly help: string;
-  /** It is a time in seconds: with faster clocks it stands for a longer one. */
+  /** Set if the value is a duration in seconds, which is scaled up when the run uses faster timers. */
   readonly seconds?: true;
 }
 
-/** By name (tiflow: cdc/owner/metrics.go, cdc/processor/metrics.go, cdc/sink/metrics/; tikv: components/cdc/src/metrics.rs). */
+/**
+ * The metrics of TiCDC, TiKV and PD, by name (tiflow: cdc/owner/metrics.go, cdc/processor/metrics.go, cdc/sink/metrics/; tikv:
+ * components/cdc/src/metrics.rs).
+ */
 const COMMON = {
   pd_cluster_tso: { type: 'gauge', help: 'The time that PD has given out, ms.' },
   ticdc_owner_ownership_counter: {
@@ -46,7 +49,10 @@ const COMMON = {
   tikv_cdc_min_resolved_ts: { type: 'gauge', help: 'The smallest resolved ts of the store, ms.' },
 } as const satisfies Readonly<Record<string, Family>>;
 
-/** TiKV-CDC replicates raw keys, and has names of its own (migration: cdc/cdc/owner/metrics.go, cdc/cdc/processor/metrics.go, cdc/cdc/sink/metrics.go). */
+/**
+ * All metrics by name. TiKV-CDC replicates raw keys, and has metric names of its own (migration: cdc/cdc/owner/metrics.go,
+ * cdc/cdc/processor/metrics.go, cdc/cdc/sink/metrics.go).
+ */
 export const FAMILIES = {
   ...COMMON,
   tikv_cdc_owner_ownership_counter: COMMON.ticdc_owner_ownership_counter,
@@ -66,7 +72,7 @@ export const FAMILIES = {
   tikv_cdc_processor_exit_with_error_count: COMMON.ticdc_processor_exit_with_error_count,
   tikv_cdc_sink_execution_error: COMMON.ticdc_sink_execution_error,
   tikv_cdc_sink_txn_batch_size_sum: COMMON.ticdc_sink_batch_row_count_sum,
-  // Raftide's own, hence the prefix.
+  // These metrics exist only in Raftide, hence the prefix.
   raftide_before_propose_seconds_sum: {
     type: 'counter',
     help: 'Time of raw writes from arrival to proposal.',
@@ -81,22 +87,22 @@ export const FAMILIES = {
 
 export type FamilyName = keyof typeof FAMILIES;
 
-/** One value of a metric; `labels` in their order in the product. */
+/** One value of a metric. `labels` are in the same order as in the real product. */
 export interface Sample {
   readonly name: FamilyName;
   readonly labels: Readonly<Record<string, string>>;
   readonly value: number;
 }
 
-/** `{instance="store-1"}` */
+/** Formats labels as Prometheus does, such as `{instance="store-1"}`. */
 export function labelsText(labels: Sample['labels']): string {
   const pairs = Object.entries(labels).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
   return pairs.length === 0 ? '' : `{${pairs.join(',')}}`;
 }
 
-/** What Prometheus would read of all servers at a moment. */
+/** What Prometheus would scrape from all servers at one moment. */
 export interface Scrape {
-  /** µs of simulated time. */
+  /** The simulated time of the scrape, in µs. */
   readonly at: number;
   readonly samples: readonly Sample[];
 }

@@ -4,15 +4,15 @@ import { FAMILIES, labelsText } from './families.ts';
 import type { FamilyName, Scrape } from './families.ts';
 
 /**
- * Metrics as text (OpenMetrics 1.0). With `dated` each value says when it was read, and there may be any number of scrapes:
- * `promtool tsdb create-blocks-from openmetrics` takes them.
+ * Formats metrics as OpenMetrics 1.0 text. With `dated`, each value has the time of its scrape and there may be any number of scrapes, as
+ * `promtool tsdb create-blocks-from openmetrics` expects.
  */
 export function openMetrics(scrapes: readonly Scrape[], dated: boolean): string {
   const lines: string[] = [];
   for (const name of Object.keys(FAMILIES) as FamilyName[]) {
     const series = seriesOf(name, scrapes, dated);
     if (series.size === 0) continue;
-    // Counters must end in `_total` there; the real names do not.
+    // In OpenMetrics a counter's name must end in `_total`. The real names do not, so counters get the type `unknown`.
     const type = FAMILIES[name].type === 'counter' ? 'unknown' : 'gauge';
     lines.push(`# TYPE ${name} ${type}`, `# HELP ${name} ${FAMILIES[name].help}`);
     for (const values of series.values()) lines.push(...values);
@@ -20,7 +20,7 @@ export function openMetrics(scrapes: readonly Scrape[], dated: boolean): string 
   return `${[...lines, '# EOF'].join('\n')}\n`;
 }
 
-/** The lines of one family, by their labels. */
+/** Returns the text lines of one metric family, grouped by their labels. */
 function seriesOf(name: FamilyName, scrapes: readonly Scrape[], dated: boolean): Map<string, string[]> {
   const series = new Map<string, string[]>();
   for (const { at, samples } of scrapes)

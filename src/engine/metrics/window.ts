@@ -1,7 +1,7 @@
 import { FAMILIES, labelsText } from './families.ts';
 import type { FamilyName, Sample, Scrape } from './families.ts';
 
-/** A value and when it was read, s. */
+/** A metric's value, and the time of its scrape in seconds. */
 interface Point {
   readonly at: number;
   readonly value: number;
@@ -13,15 +13,18 @@ export interface Series {
   readonly points: readonly Point[];
 }
 
-/** The longest time that a rule looks back, s. */
+/** The longest time that an alert rule looks back, in seconds. */
 const KEPT_S = 240;
 
-/** What the rules look at: the values of the last minutes, as Prometheus keeps them. */
+/** The metric values of the last few minutes, kept as Prometheus does, for the alert rules to read. */
 export class Window {
   private series = new Map<FamilyName, ReadonlyMap<string, Series>>();
   private now = 0;
 
-  /** `at` and all times in seconds of the clock that the rules are meant for: `factor` times as long as simulated. */
+  /**
+   * Adds a scrape. `at` and all durations are in seconds of the production clock that the rules assume, which is `factor` times simulated
+   * time.
+   */
   add(at: number, { samples }: Scrape, factor: number): void {
     this.now = at;
     for (const { name, labels, value } of samples) {
@@ -43,7 +46,7 @@ export class Window {
       );
   }
 
-  /** `name[60s]` */
+  /** Returns each series' points of the last `seconds`, like PromQL's `name[60s]`. */
   last(name: FamilyName, seconds: number): readonly Series[] {
     return [...(this.series.get(name)?.values() ?? [])].flatMap(({ labels, points }) => {
       const inside = points.filter(({ at }) => this.now - at <= seconds);
@@ -51,12 +54,12 @@ export class Window {
     });
   }
 
-  /** `name`: a server that did not answer has no value. */
+  /** Returns each series' value at the newest scrape, like PromQL's `name`. A server that did not answer has no value. */
   newest(name: FamilyName): readonly { readonly labels: Sample['labels']; readonly value: number }[] {
     return this.last(name, 0).flatMap(({ labels, points }) => points.map(({ value }) => ({ labels, value })));
   }
 
-  /** `rate(name[240s])`, by series (prometheus: promql/functions.go, `extrapolatedRate`). */
+  /** Returns each series' rate, like PromQL's `rate(name[240s])` (prometheus: promql/functions.go, `extrapolatedRate`). */
   rates(name: FamilyName, seconds: number): readonly number[] {
     return this.last(name, seconds).flatMap(({ points }) => {
       const rate = rateOf(points, this.now, seconds);
@@ -77,7 +80,7 @@ function rateOf(points: readonly Point[], now: number, seconds: number): number 
   const last = points[points.length - 1];
   if (first === undefined || last === undefined || points.length < 2) return null;
   let increase = last.value - first.value;
-  // A server that started again counts from 0.
+  // Handle counter resets: a restarted server counts from 0.
   points.forEach(({ value }, i) => {
     const before = points[i - 1]?.value ?? 0;
     if (value < before) increase += before;

@@ -18,7 +18,7 @@ import { hasReaders } from '../../scenario/workloads/traits.ts';
 import { attach, Meter } from '../figures/meter.ts';
 import { ReadsMeter } from '../reads/index.ts';
 
-/** A scenario, with what its run came to: a report and a frame both have that. */
+/** A scenario with the result of its run. Both a report and a frame have these fields. */
 export interface ComparedRun {
   readonly scenario: ScenarioDoc;
   readonly checks: Harm['checks'];
@@ -27,9 +27,9 @@ export interface ComparedRun {
 
 /** Compares two runs, by running both again in pairs from their first difference up to where the longer one stopped. */
 export class Comparison {
-  /** Null until it is done. */
+  /** The differences between the runs; null until the comparison is done. */
   effects: readonly Effect[] | null = null;
-  /** Of the first pair, from the start to the end. */
+  /** The metrics of the first pair of runs, from start to end. */
   readonly figures: FigureValues[] = [];
   private readonly work: Generator<void, readonly Effect[]>;
   private itemsMax = Infinity;
@@ -42,7 +42,7 @@ export class Comparison {
     this.work = this.compare();
   }
 
-  /** Fails when a cluster cannot be built. */
+  /** Starts a comparison. Fails if a cluster cannot be built. */
   static of(a: ComparedRun, b: ComparedRun): Result<Comparison> {
     const until = Math.round(Math.max(a.outcome.atMs, b.outcome.atMs) * US_PER_MS);
     const harm = harmOf(
@@ -56,7 +56,7 @@ export class Comparison {
     return second.ok ? ok(new Comparison([first.value, second.value], until, harm)) : second;
   }
 
-  /** Handles about `itemsMax` items; true once it is done. */
+  /** Handles about `itemsMax` items. Returns true once the comparison is done. */
   advance(itemsMax: number): boolean {
     this.itemsMax = itemsMax;
     const step = this.effects === null ? this.work.next() : null;
@@ -86,7 +86,7 @@ export class Comparison {
     return left;
   }
 
-  /** `shared` has recorded what both runs have in common. */
+  /** Plays one run of a pair and returns its metrics. `shared` has recorded the beginning that both runs have in common. */
   private *measure(run: Run, pair: number, shared: Meter | null): Generator<void, Figures> {
     if (pair > 0) run.world.reroll(pair);
     const from = shared === null ? 0 : run.world.now + 1;
@@ -102,7 +102,7 @@ export class Comparison {
   }
 }
 
-/** The same without giving way. `onFigures` gets those of both runs, unless their documents do not differ. */
+/** Runs a whole comparison without pausing. `onFigures` gets the metrics of both runs, unless their documents do not differ. */
 export function effectsBetween(
   a: ComparedRun,
   b: ComparedRun,

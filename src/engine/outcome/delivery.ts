@@ -22,10 +22,10 @@ import type { ViewPosition } from '../streaming/index.ts';
 import { isInError, usualStepUs } from './positions.ts';
 import type { Reached } from '../figures/age-log.ts';
 
-/** A checkpoint that is so much later than usual has stalled. */
+/** A checkpoint that is this much later than its normal step has stalled. */
 const OVERDUE_US = 500_000;
 
-/** What the checks know of targets. */
+/** What the checks know about the contents of the changefeeds' targets. */
 export interface Compared {
   readonly arrivals: readonly Arrival[];
   readonly caveats: readonly Caveat[];
@@ -33,14 +33,14 @@ export interface Compared {
 
 const UNTROUBLED = { sinceMs: null, why: null, restarts: 0 } as const;
 
-/** Every changefeed that has been asked for by now, then every view. */
+/** Returns the delivery state of every changefeed requested so far, and then of every view. */
 export function deliveryOf(run: Run, { arrivals, caveats }: Compared, at = new Present(run)): Delivery[] {
   const changefeeds = [...run.conductor.askedAt.keys()].map((id): Delivery => {
     const arrival = arrivals.find(({ changefeed }) => changefeed === id);
     const lag = changefeedLagUs(run, id);
     const starting = lag !== null && run.watch.positions.checkpointOf(id) === TS_ZERO;
     const { wrongTables = [], overtaken } = arrival ?? {};
-    // A scan can move the checkpoint while the target gets nothing, so the state is judged by the oldest change that it lacks.
+    // A scan can move the checkpoint while the target gets nothing, so the state is judged by the oldest change that the target lacks.
     const overtakenUs = overtaken === undefined ? 0 : lagUs(pdTimeUs(run.world), overtaken.oldestTs);
     const waitUs = Math.max(lag ?? 0, overtakenUs);
     const cause = lag === null ? null : changefeedCause(id, waitUs, at);
@@ -54,7 +54,7 @@ export function deliveryOf(run: Run, { arrivals, caveats }: Compared, at = new P
         lagMs: inMs(lag),
         starting,
       },
-      // It does not owe what came after its target ts.
+      // A finished changefeed does not owe the changes after its target ts.
       lacking: lacking !== null && endOf(run, id) === 'finished' ? (arrival?.wrong ?? 0) : lacking,
       wrong: run.conductor.lost ? 0 : (arrival?.wrong ?? 0),
       ...(lag === null || overtaken === undefined ? {} : { overtaken: overtaken.keys }),
@@ -65,7 +65,7 @@ export function deliveryOf(run: Run, { arrivals, caveats }: Compared, at = new P
   return [...changefeeds, ...viewsOf(run).map((view) => viewDelivery(run, view, at))];
 }
 
-/** Of every changefeed that has not ended. It needs no checks, so copies of a run have it too. */
+/** Returns the checkpoint and lag of every changefeed that has not ended. Needs no checks, so it works on copies of a run too. */
 export function changefeedLags(run: Run): Map<ChangefeedId, Reached> {
   const lags = new Map<ChangefeedId, Reached>();
   for (const id of run.conductor.askedAt.keys()) {
@@ -79,7 +79,10 @@ export function viewLags(run: Run): Map<string, Reached> {
   return new Map(viewsOf(run).map((view) => [view.id, { ts: view.visibleTs, ageUs: viewLagUs(run, view) }]));
 }
 
-/** Null once it has ended. Where PD's clock cannot tell, the time for which its checkpoint has stood is the least that it can be. */
+/**
+ * A changefeed's checkpoint lag; null once it has ended. If PD's clock cannot tell, returns the time since the checkpoint last moved, which
+ * is a lower bound.
+ */
 export function changefeedLagUs(run: Run, id: ChangefeedId): number | null {
   if (endOf(run, id) !== null) return null;
   const { world, watch, conductor } = run;
@@ -94,7 +97,7 @@ export function changefeedLagUs(run: Run, id: ChangefeedId): number | null {
   return us < 0 ? world.now - position.movedAt : us;
 }
 
-/** It has no checkpoint yet, or that has stood for clearly longer than usual. */
+/** True if a changefeed has no checkpoint yet, or its checkpoint has not moved for clearly longer than normal. */
 export function isCheckpointOverdue(run: Run, id: ChangefeedId): boolean {
   if (endOf(run, id) !== null) return false;
   const position = run.watch.positions.changefeeds.get(id);
@@ -161,12 +164,12 @@ function lostBy(id: ChangefeedId, target: Delivery['target'], caveats: readonly 
   return sizeOf(caveats.filter(concerns));
 }
 
-/** Acknowledged writes that the cluster which now serves the application does not have. */
+/** The number of acknowledged writes that are missing from the cluster that now serves the application. */
 export function lostWrites(caveats: readonly Caveat[]): number {
   return sizeOf(caveats.filter(({ says }) => isLostUpstream(says)));
 }
 
-/** Acknowledged writes and changes that are missing anywhere for good. */
+/** The number of acknowledged writes and changes that are permanently missing anywhere. */
 export function lostOf(caveats: readonly Caveat[]): number {
   return sizeOf(caveats.filter(({ kind, unit }) => kind === 'damage' && unit !== 'findings'));
 }

@@ -5,7 +5,7 @@ import { effectsBetween } from '../index.ts';
 import { engineAt, lighter, storyOf } from '../testing.ts';
 import { bare, changed, played } from './testing.ts';
 
-/** What the page finds for a click. */
+/** Returns what the page's experiment finds if the action `line` is clicked. */
 function click(without: ScenarioDoc, line: string) {
   const scenario = changed(without, [line]);
   const index = scenario.commands.findIndex(

@@ -6,22 +6,25 @@ import { readerDifferences } from './reader-effects.ts';
 import type { FigureValues } from '../../model/figure-table.ts';
 
 /**
- * The one comparison of two runs. Two runs of one seed part after any action, so their figures differ by chance too. A difference is
- * an effect only if it comes again, in the same direction, in further pairs of runs with other random draws.
+ * The only comparison of two runs. Two runs of one seed diverge after any action, so their metrics also differ by chance. A difference is
+ * an effect only if it repeats, in the same direction, in further pairs of runs with other random draws.
  */
 
-/** An election more or less is worth several times the usual wait. */
+/** Times without service must differ by this multiple of `waitsUs`, since one election more or less is worth several times the normal wait. */
 const WAITS_MIN = 4;
 const SERVICE_SHARE = 0.25;
 const LATENCY_MIN_US = 300;
 const LATENCY_SHARE = 0.1;
-/** Two healthy lags differ by up to one step of the checkpoint, or one barrier. */
+/** The smallest difference in lag that counts: two healthy lags differ by up to one step of the checkpoint, or one barrier. */
 export const LAG_MIN_US = 500_000;
-/** Twins differ by up to 2 ms through jitter alone, so a shift needs this many, of which most move one way. */
+/**
+ * The fewest matched writes (twins) that can show a shift in latency, and most must move the same way. Jitter alone makes them differ by up
+ * to 2 ms.
+ */
 const TWINS_MIN = 6;
 const TWINS_SHARE = 0.8;
 
-/** What differs by more than its threshold, the gravest first. */
+/** Returns the metrics in which two runs differ by more than their thresholds, the most serious first. */
 export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[] {
   const waitsMs = (WAITS_MIN * waitsUs) / US_PER_MS;
   const service = [
@@ -40,12 +43,13 @@ export function differencesOf(a: Figures, b: Figures, waitsUs: number): Effect[]
     ...lagDifferences(a, b),
     ...latencyDifferences(a, b, differsInSlowWrites ? 'meanWriteMs' : 'quickWriteMs'),
   ];
-  // Heartbeats go on while writes wait, so an outage would read as dearer writes. What readers send, or no longer get, is told of them.
+  // Leave traffic out if service differs: heartbeats continue while writes wait, so an outage would look like more bytes per write. A
+  // change in the readers' traffic is reported for the readers.
   const isOfReaders = readers.lacks.length > 0 || readers.costs.some(({ figure }) => figure === 'readBytes');
   return [...found, ...(differsInService || isOfReaders ? [] : trafficDifferences(a, b)), ...readers.costs];
 }
 
-/** Such a run has no quick writes to compare, so a short gap would hide that it is slow. */
+/** True if all of a run's writes are slow. Such a run has no quick writes to compare, so a short gap would hide that it is slow. */
 function isAlwaysSlow({ quickWriteMs, waitingMs, withoutServiceMs }: Figures): boolean {
   return quickWriteMs === null && withoutServiceMs < SERVICE_SHARE * waitingMs;
 }
@@ -71,7 +75,7 @@ function lagDifferences(a: Figures, b: Figures): Effect[] {
     .sort((one, next) => Math.abs(next.b - next.a) - Math.abs(one.b - one.a));
 }
 
-/** Writes that are faster because the others have failed are no gain. */
+/** Returns the difference in mean latency, unless the faster run also has more failed writes, which is no gain. */
 function latencyDifferences(a: Figures, b: Figures, mean: 'meanWriteMs' | 'quickWriteMs'): Effect[] {
   const leavesOut = mean === 'quickWriteMs' && a.waitedWrites + b.waitedWrites > 0;
   return differing('latency', a[mean], b[mean], LATENCY_MIN_US / US_PER_MS, LATENCY_SHARE)
@@ -79,7 +83,7 @@ function latencyDifferences(a: Figures, b: Figures, mean: 'meanWriteMs' | 'quick
     .map((effect) => (leavesOut ? { ...effect, isUsual: true } : effect));
 }
 
-/** Beside any effect, the failed writes of the first pair are told, so that a run with more of them is never just better. */
+/** If there is any effect, adds the first pair's difference in failed writes, so that a run with more failures never looks simply better. */
 export function withFailures(effects: readonly Effect[], [a, b]: readonly FigureValues[]): Effect[] {
   const failures = differing('failedWrites', a?.failedWrites ?? null, b?.failedWrites ?? null, 0, 0);
   return effects.length === 0
@@ -94,7 +98,7 @@ function restartDifferences(a: Figures, b: Figures): Effect[] {
   });
 }
 
-/** Traffic that is lower because something is down or cut off is no gain. */
+/** Returns the difference in cross-zone traffic, unless the cheaper run had more down or cut off, which is no gain. */
 function trafficDifferences(a: Figures, b: Figures): Effect[] {
   const [x, y] = [a.crossZoneBytes, b.crossZoneBytes];
   if (x === null || y === null || !differ(x, y, 0, TRAFFIC_SHARE)) return [];
@@ -108,7 +112,7 @@ function differ(x: number, y: number, least: number, share: number): boolean {
   return Math.abs(y - x) > Math.max(least, share * Math.min(x, y));
 }
 
-/** Those of `differences` that another pair of runs has too. */
+/** Returns those of `differences` that another pair of runs (`others`) shows too, in the same direction. */
 export function repeatedIn(differences: readonly Effect[], others: readonly Effect[]): Effect[] {
   return differences.filter(({ figure, subject, a, b }) =>
     others.some(
@@ -117,7 +121,10 @@ export function repeatedIn(differences: readonly Effect[], others: readonly Effe
   );
 }
 
-/** A shift in the latency of one Region, which is too small to show in the mean of all writes. `twins` are those of all pairs. */
+/**
+ * Detects a shift in the latency of one Region, which is too small to show in the mean of all writes. `twins` are the matched writes of all
+ * pairs of runs.
+ */
 export function shiftOf(subject: string, twins: readonly Twins[]): Effect[] {
   const [a, b] = meansOf(twins);
   const agrees = (without: number, withIt: number) => Math.sign(withIt - without) === Math.sign(b - a);
@@ -133,13 +140,13 @@ function meansOf(twins: readonly Twins[]): [without: number, withIt: number] {
   return [mean('withoutUs'), mean('withUs')];
 }
 
-/** What the checks found in a run. */
+/** What the checks found in a run: the violations of each check, and the number of lost writes. */
 export interface Harm {
   readonly checks: readonly { readonly id: string; readonly violations: number }[];
   readonly lost: number;
 }
 
-/** Violations and lost data are always told: they need no second pair. */
+/** Returns the differences in violations and lost data. These are always reported, and need no second pair of runs. */
 export function harmOf(a: Harm, b: Harm): Effect[] {
   const violationsIn = ({ checks }: Harm, check: string) =>
     checks.find(({ id }) => id === check)?.violations ?? 0;

@@ -21,18 +21,18 @@ export interface Keys extends KeyRange {
 
 export const ALL_KEYS: Keys = { startKey: '', endKey: '', regions: [] };
 
-/** Older ones are dropped from the list. Their time still counts. */
+/** The most closed gaps that are listed. Older ones are dropped, but their time still counts. */
 const CLOSED_MAX = 200;
 const SPANS_MAX = 256;
 const SILENCE_MARGIN = 0.1;
 
-/** The gaps that are over, and the length of the union of all gaps. */
+/** The gaps in service that have ended, and the length of the union of all gaps. */
 export class Gaps {
-  /** By their ends. */
+  /** The gaps that have ended, sorted by their ends. */
   private closed: Interval[] = [];
-  /** Disjoint and ascending. */
+  /** The time ranges covered by any gap, disjoint and ascending. */
   private spans: (readonly [from: SimTime, until: SimTime])[] = [];
-  /** The length of the spans that were dropped. */
+  /** The total length of the time ranges that were dropped from `spans`. */
   private droppedUs = 0;
 
   close(gap: Interval, now: SimTime): void {
@@ -41,7 +41,7 @@ export class Gaps {
     if (this.closed.length > CLOSED_MAX) this.closed.shift();
   }
 
-  /** Counts the time from `from` to `now`, which is never earlier than before. */
+  /** Counts the time from `from` to `now` as covered by a gap. `now` must never decrease between calls. */
   cover(from: SimTime, now: SimTime): void {
     const { spans } = this;
     let start = from;
@@ -54,7 +54,7 @@ export class Gaps {
     this.droppedUs += oldestUntil - oldestFrom;
   }
 
-  /** `openSince`: when the oldest open gap began; `now` without one. */
+  /** The total time covered by gaps. `openSince` is when the oldest open gap began, or `now` if none is open. */
   totalUs(openSince: SimTime, now: SimTime): number {
     const before = this.spans.reduce(
       (sum, [from, until]) => sum + Math.max(0, Math.min(until, openSince) - from),
@@ -63,7 +63,7 @@ export class Gaps {
     return this.droppedUs + before + now - openSince;
   }
 
-  /** The closed ones together with those that are open, by their beginnings. */
+  /** Returns the closed gaps together with the `open` ones, sorted by their starts. */
   list(open: readonly Interval[], now: SimTime): Gap[] {
     const all = this.closed.slice();
     for (const gap of open) mergeInto(all, gap, now);
@@ -79,7 +79,7 @@ export class Gaps {
   }
 }
 
-/** `gap` ends last, and absorbs those that overlap it. */
+/** Adds `gap`, which must end last, and merges into it the similar gaps that overlap it. */
 function mergeInto(gaps: Interval[], gap: Interval, now: SimTime): void {
   let merged = gap;
   for (let i = gaps.length - 1; i >= 0; i--) {
@@ -101,7 +101,10 @@ function mergeInto(gaps: Interval[], gap: Interval, now: SimTime): void {
   gaps.push(merged);
 }
 
-/** The last answer came at `answeredAt`. Those that were on their way when a gap began do not break its silence. */
+/**
+ * Returns `wait` if writes were still answered during a gap, the last at `answeredAt`; else `otherwise`. Answers that were in flight when
+ * the gap began do not count.
+ */
 export function gapCauseOf(
   from: SimTime,
   answeredAt: SimTime,
@@ -111,7 +114,7 @@ export function gapCauseOf(
   return answeredAt - from > SILENCE_MARGIN * (now - from) ? 'wait' : otherwise;
 }
 
-/** A wait for all keys would otherwise stretch the gap of one Region over the whole key space. */
+/** True if two gaps may be merged. A gap of all keys is not merged with one Region's, which it would widen to the whole key space. */
 function areAlike(a: Interval, b: Interval): boolean {
   return (
     a.zone === b.zone &&

@@ -10,10 +10,10 @@ const RECOVERIES: readonly string[] = ['recover', 'switchover', 'restore'];
 
 export const NOT_AT_REST = ofRun('rest', ['unjudged.rest']);
 
-/** All damage, and everything that was not judged: by the checks, and because of how far the run got. */
+/** Returns all damage, and everything that was not judged, whether by a check or because the run did not get far enough. */
 export function caveatsOf(run: Run, standing: Standing, delivery: readonly Delivery[]): Caveat[] {
   const hasEnded = run.state !== 'running';
-  // Under load a changefeed is always a little behind, which is no warning.
+  // Report stuck changefeeds only once the run has ended: under load a changefeed is always a little behind.
   const stuck = hasEnded ? delivery.filter((each) => each.kind === 'changefeed' && isStuck(each)) : [];
   const ofChecks = standing.caveats.filter(
     ({ unfinishedBy }) => unfinishedBy === undefined || stuck.some(({ id }) => id === unfinishedBy),
@@ -33,7 +33,7 @@ function owesRest({ scenario, conductor, atRest }: Run): boolean {
   return (scenario.stopWhenDrained || conductor.demand !== null) && !atRest && !conductor.isContinued;
 }
 
-/** A run that a violation stopped has been judged. */
+/** Returns the caveats of a run that the memory budget stopped. A run that a violation stopped has been judged, and needs none. */
 function stoppedEarly({ state, scenario, world, conductor }: Run): Caveat[] {
   if (state !== 'full') return [];
   const memory = ofRun('memory', ['unjudged.memory', world.now, scenario.untilUs]);
@@ -66,7 +66,7 @@ function whyNotRecovered(
   return watch.rehearsal === null || watch.rehearsal.state === 'done' ? null : ['unjudged.rehearsal'];
 }
 
-/** The check of other targets says this itself. */
+/** Returns a caveat for keys that the downstream cluster still lacks. For other targets, their own check reports this. */
 function uncompared({ id, target, lacking }: Delivery): Caveat[] {
   if (target !== SECOND_CLUSTER || lacking === null || lacking === 0) return [];
   const caveat = ofRun('check', ['unjudged.unfinished', id, lacking]);

@@ -8,53 +8,56 @@ import { currentAmong, regionsOf, upstreamStores } from '../servers/regions.ts';
 import { storeProcess } from '../servers/stores.ts';
 import type { Interval } from './gaps.ts';
 
-/** A Region was stopped for longer than an election explains. */
+/** A period in which a Region was stopped for longer than an election explains. */
 export interface Outage {
   readonly region: RegionId;
   readonly since: SimTime;
-  /** Null while it lasts. */
+  /** When the outage ended; null while it lasts. */
   readonly until: SimTime | null;
-  /** More than half of its voters were running when it was noticed. */
+  /** True if more than half of the Region's voters were running when the outage was noticed. */
   readonly hasMajority: boolean;
   readonly noticedAt: SimTime;
 }
 
-/** A Region that did not work at the last look. */
+/** A Region that was not working at the last check. */
 interface Stop {
   readonly region: Region;
   readonly since: SimTime;
   readonly hasLeader: boolean;
-  /** Null while it may only be handing its leadership over, or be between two writes. */
+  /** Why the Region is stopped; null while it may only be transferring its leadership, or be between two writes. */
   readonly cause: 'no-majority' | 'no-leader' | null;
   readonly isOutage: boolean;
-  /** It has been seen only once, with a leader and a majority: it may just have had a write under way. */
+  /** True if the Region was seen stopped only once, with a leader and a majority: it may just have had a write under way. */
   readonly isDoubtful: boolean;
 }
 
-/** Looks in one election timeout while all is well. A Region without a leader is looked at with every sample. */
+/**
+ * How many times per election timeout the Regions are checked while all is well. While a Region has no leader, they are checked at every
+ * sample.
+ */
 const LOOKS = 5;
 const OUTAGES_MAX = 2_000;
-/** More Regions than this that stop and go on together share one gap, even where other Regions lie between them. */
+/** If more Regions than this stop and recover together, they share one gap even if other Regions lie between them. */
 const APART_MAX = 8;
 
-/** Finds upstream Regions that could serve no write, so that a sparse load hides nothing. Its lists are replaced, never changed. */
+/** Finds upstream Regions that could serve no write, so that a sparse load hides no outage. Its lists are replaced, never mutated. */
 export class Outages {
   all: readonly Outage[] = [];
-  /** The Regions that are stopped now. */
+  /** The open gaps of the Regions that are stopped now. */
   gaps: readonly Interval[] = [];
   private stops: ReadonlyMap<RegionId, Stop> = new Map();
   private nextLookAt: SimTime = 0;
-  /** How far each Region's leader had applied at the last look. */
+  /** How far each Region's leader had applied at the last check. */
   private applied = new IdArray<number>();
 
   constructor(private readonly electionUs: number) {}
 
-  /** A store has stopped. */
+  /** Makes the next sample check the Regions. Call when a store has stopped. */
   lookSoon(): void {
     this.nextLookAt = 0;
   }
 
-  /** Returns the gaps that have ended. */
+  /** Checks the Regions if a check is due, and returns the gaps that have ended. */
   sample(world: World): readonly Interval[] {
     const { now } = world;
     if (now < this.nextLookAt) return [];
@@ -69,7 +72,7 @@ export class Outages {
     return gapsOf([...before.values()].filter(({ region }) => !stops.has(region.id)));
   }
 
-  /** Nobody uses these Regions any more. Returns the gaps that end with that. */
+  /** Closes all open gaps and returns them. Call when the upstream Regions are no longer used. */
   abandon(): readonly Interval[] {
     const { gaps } = this;
     this.gaps = [];
@@ -88,7 +91,7 @@ export class Outages {
     for (const region of regionsOf(world, working).values()) {
       const hasLeader = this.applied.get(region.id) !== undefined;
       const known = this.stops.get(region.id);
-      // A stopped Region can recover and be merged between two looks, so a known stop is checked again.
+      // A stopped Region can recover and be merged between two checks, so verify that a known stop's Region still exists.
       if (!hasLeader || known !== undefined) {
         isCurrent ??= currentAmong(regionsOf(world));
         if (!isCurrent(region)) continue;
@@ -98,7 +101,7 @@ export class Outages {
     return stops;
   }
 
-  /** The Regions whose leader has applied all that it has, or more than at the last look. */
+  /** The Regions whose leader has applied its whole log, or more than at the last check. */
   private working(world: World): IdArray<true> {
     const working = new IdArray<true>();
     const before = this.applied;
@@ -112,7 +115,7 @@ export class Outages {
           working.set(region.id, true);
       }
     }
-    // A leader that has just lost its majority still looks well.
+    // A leader that has just lost its majority still looks healthy, so check the majorities if any store is not up.
     if (upstreamStores(world).every(({ isUp }) => isUp)) return working;
     const checked = new IdArray<true>();
     for (const region of regionsOf(world).values())
@@ -128,7 +131,7 @@ export class Outages {
     const isAble = hasLeader && hasMajority;
     const since = known === undefined || (known.isDoubtful && !isAble) ? now : known.since;
     const isWhole = region.peers.filter(isVoter).every((peer) => runs(peer, world));
-    // Followers miss a dead leader within two election timeouts.
+    // Followers notice a dead leader within two election timeouts.
     const isOutage = known?.isOutage === true || now - since >= (isWhole ? electionUs : 2 * electionUs);
     const stop = { region, since, hasLeader, isOutage, isDoubtful: known === undefined && isAble };
     if (!hasMajority) return { ...stop, cause: 'no-majority' };
@@ -157,7 +160,7 @@ function runs({ storeId }: Peer, world: World): boolean {
   return world.process(storeProcess(storeId)).health === 'up';
 }
 
-/** Neighbours that stopped at the same look for the same cause share a gap. */
+/** Converts stopped Regions to gaps. Adjacent Regions that stopped at the same check for the same cause share a gap. */
 function gapsOf(stops: readonly Stop[]): Interval[] {
   const groups = new Map<string, Interval[]>();
   for (const { region, since, cause } of stops.toSorted((a, b) =>

@@ -17,11 +17,11 @@ import type { Run } from '../run/run.ts';
 import { deliveryOf, lostOf, lostWrites } from './delivery.ts';
 import { caveatsOf } from './not-judged.ts';
 
-/** A healthy cluster carries out an order sooner, unless it is work that takes its time. */
+/** An order that takes longer is late: a healthy cluster carries one out sooner, unless the work itself takes time. */
 const LATE_US = 2 * US_PER_S;
 const AT_WORK: readonly string[] = ['no.operator-end', 'no.rolling-end'];
 
-/** How a run has gone up to its moment, with the caveats in full. The frame and the report both get it from here. */
+/** Returns how a run has gone so far, with the full caveats. Both the frame and the report use this function. */
 export function outcomeOf(
   run: Run,
   standing: Standing,

@@ -7,7 +7,7 @@ import { parseScenario } from '../../scenario/document/parse.ts';
 import { engineOf, lighter } from '../testing.ts';
 import { bare, changed, deliveryOf, played } from './testing.ts';
 
-/** The outcome does not take a part's word, or its silence, for its health. */
+/** Tests that the outcome does not take a component's own report, or its silence, as proof of its health. */
 
 function scenarioOf(untilUs: string, cluster: object, workload: object): ScenarioDoc {
   const parsed = parseScenario({ v: 1, id: 'own', untilUs, cluster, workload: [{ id: 'app', ...workload }] });
@@ -156,7 +156,7 @@ test('a changefeed in error does not follow', () => {
 test('barriers that are stuck count with their age', () => {
   const open = played(bare('ckpt-whole-way', 15), ['2s slowView view=levels rowUs=2s']).report()
     .streaming?.[0]?.openBarriers;
-  // One is injected each second.
+  // One barrier is injected each second.
   expect(open?.count).toBeGreaterThanOrEqual(12);
   expect(open?.oldestMs).toBeGreaterThan(11_000);
 });

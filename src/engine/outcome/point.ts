@@ -16,10 +16,10 @@ import type { OutcomeStatement } from '../../model/words/outcome.ts';
 import type { PointNote } from '../../model/words/point.ts';
 import type { Refusal } from '../api.ts';
 
-/** A check that ran out of effort leaves a point unjudged, but makes none of its figures wrong. */
+/** The caveats of checks that hit their effort limit. They leave a trade-off's point unjudged, but make none of its metrics wrong. */
 const OUT_OF_EFFORT: ReadonlySet<string> = new Set(['unjudged.keys', 'unjudged.old-reads']);
 
-/** Until a checkpoint has completed a period, these figures only measure the length of the run. */
+/** Metrics that only reflect the length of the run until a checkpoint has completed a period. */
 const NEED_A_PERIOD: ReadonlySet<PlottedId> = new Set([
   'medianLagMs',
   'worstLagMs',
@@ -29,7 +29,10 @@ const NEED_A_PERIOD: ReadonlySet<PlottedId> = new Set([
   'othersAgeMs',
 ]);
 
-/** A run as a point of a trade-off. It keeps only the figures that its status allows, so that a failure cannot look like a good result. */
+/**
+ * Converts a run to a point of a trade-off chart. The point keeps only the metrics that its status allows, so that a failure cannot look
+ * like a good result.
+ */
 export function judgePoint(
   outcome: Outcome,
   refusals: readonly Refusal[],
@@ -66,7 +69,7 @@ function statusOf(
   const { safety, notJudged, service, reads, delivery, damage, result } = outcome;
   if (result === 'broken') return ['broken', [{ is: 'violated', about: safety.violated.join(', ') }]];
 
-  // A changefeed that is still behind has a lower bound of its lag.
+  // An unfinished changefeed does not make the point unjudged: its lag is still a lower bound.
   const doubts = notJudged.filter(({ says }) => says[0] !== 'unjudged.unfinished');
   const [unjudged] = [
     ...doubts.map(({ says }): OutcomeStatement => ['outcome.not-judged', says]),
@@ -80,7 +83,7 @@ function statusOf(
   ];
   if (unjudged !== undefined) return ['unjudged', [unjudged]];
 
-  // The loss and the downtime of a disaster are what such a run measures.
+  // A recovered disaster counts as ok, since its loss and downtime are what such a run measures.
   if (isRecovered && damage.every(isOfDisaster)) return ['ok', []];
 
   const hasOpenGap =

@@ -5,11 +5,11 @@ import type { Ts } from '../../model/ts.ts';
 import { TS_ZERO } from '../../model/ts.ts';
 import type { ChangefeedStateReason } from '../../model/words/servers.ts';
 
-/** What a changefeed persisted last. */
+/** The progress that a changefeed persisted last. */
 export interface Position {
   readonly checkpoint: Ts;
   readonly resolved: Ts;
-  /** When the checkpoint last moved, and how long it had stood before that and before the move before. */
+  /** When the checkpoint last moved (`movedAt`), and how long it had stood still before each of its last two moves (`stoodUs`). */
   readonly movedAt: SimTime;
   readonly stoodUs: readonly [last: number, before: number];
 }
@@ -18,18 +18,18 @@ export interface Position {
 export interface Condition {
   readonly state: string;
   readonly reason: ChangefeedStateReason;
-  /** While it goes back and forth between `pending` and `warning`, when that began. */
+  /** When the state began. While it alternates between `pending` and `warning`, when the first of them began. */
   readonly since: SimTime;
-  /** Since it was last normal: the newest error, and how often it has started over. */
+  /** The newest error (`error`) and the number of restarts (`restarts`) since the changefeed was last normal. */
   readonly error: ChangefeedStateReason | null;
   readonly restarts: number;
 }
 
-/** Where each changefeed stands, and since when each view exists, folded from the trace. */
+/** The progress and state of each changefeed, and the creation time of each view, derived from the trace. */
 export class Positions {
   readonly changefeeds: Map<ChangefeedId, Position>;
   readonly conditions: Map<ChangefeedId, Condition>;
-  /** By `cluster/view`. */
+  /** When each view was defined, keyed by `cluster/view`. */
   readonly viewsDefinedAt: Map<string, SimTime>;
 
   constructor(from: Positions | null = null) {
@@ -95,7 +95,7 @@ export function isInError(state: string): boolean {
   return state === 'pending' || state === 'warning';
 }
 
-/** The shorter of its last two steps, because a stall says nothing about the usual rhythm. */
+/** The normal time between a checkpoint's moves: the shorter of the last two, because a stall says nothing about the normal period. */
 export function usualStepUs({ stoodUs }: Position): number {
   return Math.min(...stoodUs);
 }

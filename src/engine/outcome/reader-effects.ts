@@ -2,18 +2,24 @@ import type { ReaderFigures } from '../../model/experiment.ts';
 import type { Effect } from '../../model/outcome.ts';
 import { US_PER_MS } from '../../model/time.ts';
 
-/** Two runs end the same gap up to one backoff apart. */
+/** The smallest difference in a reader's gap that counts: two runs end the same gap up to one backoff apart. */
 const GAP_MIN_US = 500_000;
 const LATENCY_MIN_US = 300;
 const LATENCY_SHARE = 0.1;
-/** Polls and routes cost up to this much for each read, and count for more where there are fewer reads. */
+/**
+ * The smallest difference in bytes per read that counts. Polls and route lookups cost up to this much per read, and weigh more when there
+ * are fewer reads.
+ */
 const BYTES_MIN = 100;
 const COUNT_SHARE = 0.25;
-/** A reader pauses at random, and asks more often when it is answered sooner. So only a far smaller count says that it has stopped. */
+/** A reader counts as stopped only if it has far fewer answers, because it pauses at random, and asks more often when answered sooner. */
 const MISSED_MIN = 6;
 const MISSED_FACTOR = 4;
 
-/** What differs for the readers that both runs have: first what they lack, the longest gap first, and then what their answers cost. */
+/**
+ * Returns the differences for the readers that both runs have: missing answers (`lacks`), longest gap first, and the latency and bytes of
+ * the answers (`costs`).
+ */
 export function readerDifferences(
   a: readonly ReaderFigures[] = [],
   b: readonly ReaderFigures[] = [],
@@ -25,7 +31,7 @@ export function readerDifferences(
   for (const [x, y] of pairs.sort((one, next) => apart(next) - apart(one))) {
     const lack = lacksOf(x, y);
     lacks.push(...lack);
-    // The few answers of a reader that lacks the others must not make it look fast or cheap.
+    // Skip the costs of a reader that misses answers: its few answers must not make it look fast or cheap.
     if (lack.length === 0) costs.push(...costsOf(x, y));
   }
   return { lacks, costs };
@@ -41,7 +47,10 @@ function lacksOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
   return found.length > 0 ? found : missedOf(a, b);
 }
 
-/** A reader that is down, or makes no read, has no gap. One that is merely slower has its latency. */
+/**
+ * Detects missed reads by their count, since a reader that is down or makes no read has no gap. A merely slower reader is reported by its
+ * latency instead.
+ */
 function missedOf(a: ReaderFigures, b: ReaderFigures): Effect[] {
   const [fewer, more] = a.answered < b.answered ? [a, b] : [b, a];
   const missed = more.answered - fewer.answered;

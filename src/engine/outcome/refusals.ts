@@ -5,7 +5,7 @@ import { regionAt } from '../servers/pd.ts';
 import { storeActor, storeProcess } from '../servers/stores.ts';
 import type { Interval } from './gaps.ts';
 
-/** A Region turns writes down at once, so no write waits there. `key` is the encoded key of the first that it refused. */
+/** A period in which a Region rejects writes at once, so that no write waits there. `key` is the encoded key of the first rejected write. */
 export interface Refusal extends Interval {
   readonly key: string;
   readonly cluster: ClusterName;
@@ -36,7 +36,10 @@ export function withRefusal(
   ];
 }
 
-/** A running leader has timestamps again, so a sparse load does not prolong the gap. */
+/**
+ * True if the refusing Region has a running leader with timestamps again. This is checked directly, so that a sparse load does not prolong
+ * the gap.
+ */
 export function isOver({ key, cluster }: Refusal, world: World): boolean {
   const region = regionAt(key, cluster, world);
   if (region === null) return true;

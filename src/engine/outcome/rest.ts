@@ -7,8 +7,8 @@ import type { Run } from '../run/run.ts';
 import { isAnythingUnderWay } from './under-way.ts';
 
 /**
- * When a run has been quiet, which is at rest but for the commands that are left. It drains the first time that it is quiet with
- * none left. So a command that is added or removed changes the trace before its own moment, but never before `firstQuietAt`.
+ * When a run has been quiet, meaning idle apart from the commands that are left. It drains the first time that it is quiet with none left.
+ * So adding or removing a command changes the trace before that command, but never before `firstQuietAt`.
  */
 export interface Rest {
   readonly firstQuietAt: SimTime | null;
@@ -22,13 +22,13 @@ export function isAtRest(run: Run): boolean {
   return !hasCommandsLeft(run) && isSettled(run);
 }
 
-/** At rest but for the commands that are left. After a disaster only the recovery has to end. */
+/** True if the run is idle apart from the commands that are left. After a disaster, only the recovery has to end. */
 export function isSettled(run: Run): boolean {
   const { conductor, world } = run;
   return conductor.lost ? !isRecovering(conductor.failover, world) : isQuiet(run);
 }
 
-/** `expectsCommands`: the caller will add some, so the run must not drain yet. */
+/** Returns the run's updated idle state. `expectsCommands` means that the caller will add commands, so the run must not drain yet. */
 export function restAfter(before: Rest, run: Run, expectsCommands: boolean): Rest {
   if (before.drained || run.conductor.lost || !run.watch.progress.workloadsFinished || !isQuiet(run))
     return before;

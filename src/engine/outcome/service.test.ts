@@ -44,7 +44,7 @@ test('writes that get no answer count with their age', () => {
 });
 
 test('a merged Region has no gap, although a store that is cut off still holds it', () => {
-  // With this seed, Region 2 is last seen stopped, and is merged before the next look.
+  // With this seed, Region 2 is last seen stopped, and is merged before the next check.
   const scenario = parseScenario({
     ...{ v: 1, id: 'merged', seed: 868_316, untilUs: '40s', cluster: { splitKeys: ['h', 'p'] } },
     config: { raft: { hibernate: false } },

@@ -22,7 +22,7 @@ import { Outages } from './outages.ts';
 import { isOver, withRefusal } from './refusals.ts';
 import type { Refusal } from './refusals.ts';
 
-/** A write has begun, was retried for the first time, or has ended. `n` numbers these events, as the trace does its records. */
+/** The start, first retry or end of a client's write. `n` numbers these events in order, like trace records. */
 export type WriteEvent = { readonly n: number; readonly at: SimTime; readonly request: number } & (
   | { readonly is: 'began'; readonly op: WriteOp; readonly key: string }
   | { readonly is: 'retried' }
@@ -35,51 +35,54 @@ interface OpenWrite {
   readonly client: ProcessId;
   readonly at: SimTime;
   readonly key: string;
-  /** What it was waiting for at the last sample; null until it is slow. */
+  /** The keys and zone that the write was waiting for at the last sample; null until it is slow. */
   readonly awaited: (Keys & { readonly zone: ZoneId }) | null;
-  /** When another write to those keys was last answered; `at` if none was. */
+  /** When another write to the awaited keys was last answered; `at` if none was. */
   readonly overtakenAt: SimTime;
-  /** Its age when it last advanced; 0 for all but the statements of named transactions. */
+  /** The write's age when it last made progress; 0 except for the statements of named transactions. */
   readonly servedUs: number;
-  /** Up to this age it is only slow. After that, its whole wait is a gap. */
+  /** Up to this age the write is only slow. After that, its whole wait counts as a gap in service. */
   readonly graceUs: number;
   readonly isRetried: boolean;
-  /** The row whose lock it met last, and when it met it first and last. */
+  /** The row whose lock the write ran into last, and when it first and last did so. */
   readonly lock: { readonly key: string; readonly from: SimTime; readonly to: SimTime } | null;
 }
 
-/** Only the oldest writes decide what is said, and an overloaded run has thousands. */
+/** The most slow writes that are examined. Only the oldest determine the result, and an overloaded run has thousands. */
 const WATCHED_MAX = 16;
 
-/** A write that no server has turned down is only slow for this long, and behind a lock for as long as the lock may live. */
+/** A write that no server has rejected counts as merely slow for `SLOW_US`, or behind a lock for as long as the lock may live (`LOCKED_US`). */
 const SLOW_US = US_PER_S;
 const LOCKED_US = 3 * US_PER_S;
 const LOCK_SEEN_US = US_PER_S;
 
-/** Counts every write that clients offer, and the times in which they had no service. */
+/** Counts every write that clients send, and the periods in which they had no service. */
 export class ServiceMeter {
   readonly outages: Outages;
   /** How many {@link WriteEvent}s there have been. */
   events = 0;
   readerStops: readonly ReaderStop[] = [];
-  /** The Regions that refuse writes now. Replaced, never changed. */
+  /** The Regions that refuse writes now. The list is replaced, never mutated. */
   refusals: readonly Refusal[] = [];
   private answered = 0;
   private slow = 0;
   private failed = 0;
   private failedReads = 0;
-  /** By request, oldest first. */
+  /** The unanswered writes by request id, oldest first. */
   private open = new Map<number, OpenWrite>();
   private ended = new Sketch();
   private gaps = new Gaps();
-  /** The times in which any write waited, slow ones included. Only their union is used. */
+  /** The periods in which any write waited, including merely slow ones. Only their union is used. */
   private waits = new Gaps();
-  /** Gaps of all keys, by the client that is stopped, or '' for a disaster or switchover. */
+  /** The open gaps that cover all keys, keyed by the stopped client, or by '' for a disaster or switchover. */
   private standstills = new Map<ProcessId, Interval>();
-  /** `lost`: a disaster has struck. `left`: the application has moved downstream, so upstream clients no longer count. */
+  /**
+   * The upstream cluster's state. `lost`: a disaster has struck. `left`: the application has moved downstream, so upstream clients no
+   * longer count.
+   */
   private upstream: 'serving' | 'lost' | 'left' = 'serving';
 
-  /** `isServedByDatabase`: the downstream is an SQL database, on which no application is simulated. */
+  /** `isServedByDatabase` is true if the downstream is an SQL database, on which no application is simulated. */
   constructor(
     private readonly patience: Patience,
     private readonly isServedByDatabase: boolean,
@@ -160,7 +163,7 @@ export class ServiceMeter {
     }
   }
 
-  /** Called on a rhythm of simulated time. */
+  /** Updates the outages, refusals and slow writes. Call at each sample. */
   sample(world: World): void {
     const { now } = world;
     if (this.upstream === 'serving') for (const gap of this.outages.sample(world)) this.gaps.close(gap, now);
@@ -170,17 +173,17 @@ export class ServiceMeter {
     if (since < now) this.gaps.cover(since, now);
   }
 
-  /** A write has been open for longer than distance explains. */
+  /** True if a write has been open for longer than distance explains. */
   private hasSlowWrite(now: SimTime): boolean {
     return now - (this.oldestAt ?? now) > this.patience.waitsUs;
   }
 
-  /** A gap is open, or a write is slow. */
+  /** True if a gap in service is open, or a write is slow. */
   isWaiting(now: SimTime): boolean {
     return this.hasSlowWrite(now) || this.openSince(now) < now;
   }
 
-  /** The gap of a disaster or switchover, while it lasts. */
+  /** The open gap of a disaster or switchover; null if there is none. */
   get moving(): Interval | null {
     return this.standstills.get('') ?? null;
   }
@@ -189,13 +192,13 @@ export class ServiceMeter {
     return this.upstream === 'serving';
   }
 
-  /** Whether a write has opened a gap. */
+  /** True if this write has waited long enough to count as a gap in service. */
   isUnserved(request: number, now: SimTime): boolean {
     const write = this.open.get(request);
     return write !== undefined && now - write.at > write.graceUs;
   }
 
-  /** How long the oldest write has waited, if that is longer than distance explains. */
+  /** How long the oldest write has waited; null unless that is longer than distance explains. */
   oldestWaitingUs(now: SimTime): number | null {
     return this.hasSlowWrite(now) ? now - (this.oldestAt ?? now) : null;
   }
@@ -214,7 +217,7 @@ export class ServiceMeter {
     return this.waits.totalUs(now - (this.oldestWaitingUs(now) ?? 0), now);
   }
 
-  /** What was lost is known only to the checks. */
+  /** Returns the service part of the outcome, without lost writes, which only the checks know, and without the causes of waits. */
   report(world: World): Omit<Service, 'lost' | 'waits'> {
     const { now } = world;
     const { answered, slow, failed, failedReads } = this;
@@ -265,7 +268,7 @@ export class ServiceMeter {
     return this.open.values().next().value?.at ?? null;
   }
 
-  /** When the oldest open gap began; `now` without one. */
+  /** When the oldest open gap began; `now` if none is open. */
   private openSince(now: SimTime): SimTime {
     let since = this.oldestUnservedAt(now);
     for (const { from } of [...this.standstills.values(), ...this.outages.gaps, ...this.refusals])
@@ -285,7 +288,7 @@ export class ServiceMeter {
     return Math.max(this.patience.waitsUs, Math.min(us, this.patience.electionUs));
   }
 
-  /** A gap that has begun stays one. */
+  /** Changes how long a write may wait before it counts as a gap. A write that already counts as one is left alone. */
   private setGrace(request: number, us: number, now: SimTime, fromAge = 0): void {
     const write = this.open.get(request);
     if (write !== undefined && now - write.at <= write.graceUs)
@@ -296,7 +299,7 @@ export class ServiceMeter {
       });
   }
 
-  /** Whether its writes are the application's. */
+  /** True if this client's writes count as the application's. */
   counts({ id, cluster }: Process): boolean {
     return !isReader(id) && (this.upstream !== 'left' || cluster !== 'upstream');
   }
@@ -316,7 +319,7 @@ export class ServiceMeter {
     const tookUs = now - write.at;
     const isAnswered = how === 'acked' || how === 'aborted';
     this.open.delete(request);
-    // A write that fails at once is not a fast write.
+    // Leave a write that fails at once out of the latencies, where it would look fast.
     if (isAnswered || tookUs > this.patience.waitsUs) this.ended.add(tookUs);
     if (isAnswered) this.answered++;
     else this.failed++;
@@ -354,7 +357,7 @@ export class ServiceMeter {
     for (const gap of ended) this.gaps.close(gap, now);
   }
 
-  /** Nobody uses the upstream Regions any more. */
+  /** Closes the gaps of the upstream Regions, which the application no longer uses. */
   private abandonRegions(now: SimTime): void {
     for (const gap of this.outages.abandon()) this.gaps.close(gap, now);
     this.endRefusals(({ cluster }) => cluster === 'upstream', now);
@@ -402,7 +405,7 @@ export class ServiceMeter {
     this.abandonRegions(now);
   }
 
-  /** The application starts anew downstream, and gives up what it had sent upstream. */
+  /** Moves the application to the downstream cluster, and gives up the writes that it had sent upstream. */
   private leaveUpstream(world: World, tell: WriteListener): void {
     this.upstream = 'left';
     this.giveUp(({ client }) => !this.counts(world.process(client)), world, tell);
@@ -427,7 +430,7 @@ export class ServiceMeter {
 function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world: World): Interval {
   const process = world.process(client);
   const { startKey, endKey, regions } = awaited ?? keysAt(encodeRawKey(key), process, world);
-  // A waiter meets its lock again after each backoff or wake-up, so it was last seen there up to that long ago.
+  // A waiting write runs into its lock again after each backoff or wake-up, so it may last have been seen there up to that long ago.
   const isLocked =
     lock !== null && 2 * (Math.min(world.now, lock.to + LOCK_SEEN_US) - lock.from) > world.now - at;
   return {
@@ -442,7 +445,7 @@ function gapOf({ client, at, key, awaited, overtakenAt, lock }: OpenWrite, world
   };
 }
 
-/** The Region of an encoded key; all keys for a write that waits for a timestamp. */
+/** Returns the range of an encoded key's Region; all keys if `key` is null, as for a write that waits for a timestamp. */
 function keysAt(key: string | null, { cluster }: Process, world: World): Keys {
   const region = key === null ? null : regionAt(key, cluster, world);
   return region === null

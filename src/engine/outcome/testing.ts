@@ -9,12 +9,12 @@ import { NO_CHANGES, withChanges } from '../../scenario/document/variant.ts';
 import type { Engine } from '../index.ts';
 import { engineOf, storyOf } from '../testing.ts';
 
-/** A story without its script, of so many seconds. Tests only. */
+/** Returns a story without its commands, with a length of `seconds`. Tests only. */
 export function bare(id: string, seconds: number): ScenarioDoc {
   return storyOf(id, { commands: [], untilUs: seconds * US_PER_S });
 }
 
-/** With more commands, as for `--do` without `at=`, and settings as for `--set`. Tests only. */
+/** Returns the scenario with more commands, written as for `--do` without `at=`, and settings as for `--set`. Tests only. */
 export function changed(
   scenario: ScenarioDoc,
   script: readonly string[],
@@ -25,7 +25,7 @@ export function changed(
   return next.value;
 }
 
-/** Played to its end. Tests only. */
+/** Plays a scenario with extra commands and settings to its end, and returns the engine. Tests only. */
 export function played(
   scenario: ScenarioDoc,
   script: readonly string[] = [],

@@ -17,8 +17,8 @@ const WRITES: readonly string[] = [
 ];
 
 /**
- * Whether a request is open, or a write may still take effect although nobody waits for it: its client may have given up or died.
- * This walks the whole world, so it is asked only once everything else is at rest.
+ * True if a request is open, or a write may still take effect although its client has given up or died. This walks the whole world, so call
+ * it only once everything else is idle.
  */
 export function isAnythingUnderWay(world: World, waitsUs: number): boolean {
   const clients = clientProcesses(world);
@@ -29,7 +29,7 @@ export function isAnythingUnderWay(world: World, waitsUs: number): boolean {
   const items = [...world.flights(), ...world.backlogs(), ...running.flatMap(({ held }) => held)];
   if (items.some((item) => isWriteOnLink(item, world, waitsUs))) return true;
 
-  // A cluster without clients gets only what sinks write, and their checkpoints tell when that is done.
+  // Skip clusters without clients: they get only what sinks write, and the checkpoints show when that is done.
   const clusters = new Set<ClusterName>(clients.map(({ cluster }) => cluster));
   return [...clusters].some((cluster) => {
     const stores = running.filter((process) => isStore(process) && process.cluster === cluster);
@@ -40,7 +40,7 @@ export function isAnythingUnderWay(world: World, waitsUs: number): boolean {
   });
 }
 
-/** Sinks write syncpoints for ever, so one of their writes counts only when it is late. */
+/** True for a write that is in transit. Sinks write syncpoints forever, so a sink's write counts only when it is late. */
 function isWriteOnLink(item: Item, world: World, waitsUs: number): boolean {
   if (item.type !== 'deliver' || item.fate === 'lost' || !WRITES.includes(item.message.kind)) return false;
   return world.process(item.from).kind === 'client' || world.now - item.sentAt > waitsUs;
@@ -50,7 +50,10 @@ function holdsWrite(store: Process): boolean {
   return (store.lanes.get(STORAGE_LANE)?.depth ?? 0) > 0 || storeActor(store).holdsUnloggedWrite;
 }
 
-/** An entry of an older term than the newest applied one can no longer be committed. */
+/**
+ * True if a replica's log has a write that may still be applied. An entry of an older term than the newest applied one can no longer be
+ * committed.
+ */
 function hasUnappliedWrite(replicas: readonly Replica[]): boolean {
   const furthest = new Map<RegionId, Replica>();
   for (const replica of replicas)

@@ -3,7 +3,7 @@ import type { World } from '../../sim/world.ts';
 import type { Series } from '../analysis/series.ts';
 import { readersIn } from './tallies.ts';
 
-/** What each reader's tally had at the previous sample, in the order of the document. */
+/** Each reader's totals at the previous sample, in the order of the document. */
 export type ReadsSampled = readonly { readonly answered: number; readonly latencySumUs: number }[];
 
 /** Adds each reader's mean latency since the previous sample to its curve. A reader that has gone longer without an answer gets that time instead. */

@@ -14,7 +14,7 @@ import { readerActor } from './readers.ts';
 import { readerReports } from './report.ts';
 import { safeTsRows } from './rows.ts';
 
-/** For the inspector: the safe ts of a Region's replicas, or of the one on `store`, and what holds it. */
+/** For the inspector: the safe ts of a Region's replicas, or of the one on `store`, and what holds it back. */
 export function safeTsFacts(region: RegionId, store: StoreId | null, run: Run): InspectionFact[] {
   if (!hasReaders(run.scenario)) return [];
   const nowUs = pdTimeUs(run.world);

@@ -10,7 +10,7 @@ describe('a follower read', () => {
     expect(closest.served).toMatchObject({ follower: closest.answered, lease: 0 });
     expect(Math.abs((closest.latency?.p50Ms ?? 0) - (leader.latency?.p50Ms ?? Infinity))).toBeLessThan(5);
     expect(closest.crossAzBytes).toBeLessThan(leader.crossAzBytes / 20);
-    // A timestamp and a read index, each there and back.
+    // Each read takes a round trip for a timestamp, and one for a read index.
     expect(closest.crossAzBytes).toBeGreaterThan(200 * closest.answered);
     expect(report.outcome.result).toBe('ok');
   });

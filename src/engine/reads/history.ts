@@ -17,19 +17,19 @@ import { readerActor } from './readers.ts';
 import { crossAzBytesOf } from './tallies.ts';
 import { readerRow, replicasOf } from './rows.ts';
 
-/** Five to ten minutes. */
+/** How many samples are kept per reader: from this many to twice as many, which is five to ten minutes. */
 const SAMPLES_KEPT = 3_000;
-/** More dots than this merge into a band anyway. */
+/** The most reads sent for the chart. More dots than this would merge into a band anyway. */
 const READS_SHOWN = 400;
 const RATES_OVER_US = 2 * US_PER_S;
 
 interface Sample {
   readonly at: SimTime;
-  /** Those that have ended since the sample before. */
+  /** The reads that have ended since the previous sample. */
   readonly reads: readonly ReadRow[];
   readonly silentSince: SimTime | null;
   readonly safeTs: Ts;
-  /** NaN without a safe ts. */
+  /** The age of the safe ts in µs; NaN if there is none. */
   readonly safeAgeUs: number;
   readonly answered: number;
   readonly crossAzBytes: number;
@@ -43,7 +43,7 @@ export class ReadHistory {
     this.readers = new Map(readersOf(scenario).map(({ id }) => [id, []]));
   }
 
-  /** A replay takes its samples again. */
+  /** Takes a sample of each reader. Samples that a replay repeats are ignored. */
   sample(run: Run): void {
     const { world } = run;
     for (const spec of readersOf(this.scenario)) {
@@ -66,7 +66,7 @@ export class ReadHistory {
     }
   }
 
-  /** Forgets the samples after `at`. */
+  /** Discards the samples after `at`. */
   truncate(at: SimTime): void {
     for (const samples of this.readers.values()) while ((samples.at(-1)?.at ?? -1) > at) samples.pop();
   }
@@ -106,7 +106,10 @@ export class ReadHistory {
   }
 }
 
-/** The lowest among the replicas in a reader's zone that have keys of its; TS_ZERO if one has none, or there is none. */
+/**
+ * The lowest safe ts among the replicas in a reader's zone that hold its keys; TS_ZERO if one of them has none, or there is no such
+ * replica.
+ */
 function safeTsOfZone(reader: ReaderRow, world: World): Ts {
   const lowest = storeIds(world)
     .filter((store) => world.process(storeProcess(store)).zone === reader.az)
@@ -116,7 +119,7 @@ function safeTsOfZone(reader: ReaderRow, world: World): Ts {
   return lowest === TS_MAX ? TS_ZERO : lowest;
 }
 
-/** By each read's own moment, so that it stays in the sample while the window slides over it. */
+/** Samples the reads by a hash of each one's start time, so that a read stays in the sample while the window slides. */
 function thinned(reads: readonly ReadRow[]): readonly ReadRow[] {
   let stride = 1;
   while (reads.length / stride > READS_SHOWN) stride *= 2;
@@ -130,7 +133,10 @@ function silencesIn(samples: readonly Sample[], leastUs: number): ReaderHistory[
   });
 }
 
-/** Where the safe ts has moved, the age that the former one had reached comes first. */
+/**
+ * Returns the age of the safe ts as a sawtooth. Each advance gives two points: the age that the former safe ts had reached, then the new
+ * age.
+ */
 function sawtoothOf(samples: readonly Sample[]): LagPoint[] {
   return samples.flatMap(({ at, safeTs, safeAgeUs: us }, i) => {
     const before = samples[i - 1];

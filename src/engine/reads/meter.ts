@@ -3,7 +3,7 @@ import type { ReaderFigures } from '../../model/experiment.ts';
 import type { Run } from '../run/run.ts';
 import { crossAzBytesOf, readersIn } from './tallies.ts';
 
-/** A mean of fewer reads says more about jitter than about the run. */
+/** The fewest reads for which a mean is reported. A mean of fewer says more about jitter than about the run. */
 const READS_MIN = 6;
 
 /** Measures each reader from one moment on, for the comparison of two runs. */
@@ -16,7 +16,7 @@ export class ReadsMeter {
     this.before = countsOf(run);
   }
 
-  /** The worst gap is the worst at any of these calls. */
+  /** Returns each reader's metrics so far. The worst gap is the worst seen at any call of this method. */
   sample(): ReaderFigures[] {
     return countsOf(this.run).map(({ id, isUp, gapUs, ages, ...now }, i) => {
       const before = must(this.before[i], `reader ${id}`);
@@ -24,7 +24,7 @@ export class ReadsMeter {
       this.worstGaps.set(id, worstGapUs);
       if (!isUp) this.stopped.add(id);
       const answered = now.answered - before.answered;
-      // Without the reads that wait, a reader with one thread stuck would look as fast as ever.
+      // Include the reads that still wait, or a reader with one stuck thread would look as fast as ever.
       const tookUs = ages.reduce((sum, us) => sum + us, now.tookUs - before.tookUs);
       const isFew = answered < READS_MIN;
       return {

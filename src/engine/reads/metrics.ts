@@ -3,7 +3,7 @@ import type { Sample } from '../metrics/families.ts';
 import type { Run } from '../run/run.ts';
 import { crossAzBytesOf, readersIn } from './tallies.ts';
 
-/** What Prometheus would read of the readers that run. */
+/** The metrics that Prometheus would scrape from the running readers. */
 export function readerSamples(run: Run): Sample[] {
   const { world } = run;
   return readersIn(run).flatMap(({ process, tally }): Sample[] => {

@@ -7,7 +7,7 @@ import type { Builder } from '../servers/builder.ts';
 import { REQUESTS_PER_CLIENT } from '../servers/clients.ts';
 import { membersOf, UPSTREAM_PD } from '../servers/members.ts';
 
-/** Readers number their requests as if they were clients from this one on, far above any other. */
+/** Readers number their requests as if they were clients from this index on, far above any real client. */
 const FIRST_CLIENT = 2_000;
 
 export function addReaders(builder: Builder): void {

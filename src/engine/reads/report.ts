@@ -12,7 +12,7 @@ import type { Present } from '../causes/present.ts';
 import type { Run } from '../run/run.ts';
 import { crossAzBytesOf, readersIn } from './tallies.ts';
 
-/** A reader without an answer for so many election timeouts gets a warning. */
+/** A reader without an answer for this many election timeouts gets a warning. */
 const SILENT_ELECTIONS = 2;
 
 export function readsOutcome(run: Run, at: Present): ReadsOutcome {
@@ -61,7 +61,10 @@ function stopsOf(reader: ProcessId, { watch, world }: Run) {
     }));
 }
 
-/** `others` and the readers' reads, which have their wait for a timestamp in no record. */
+/**
+ * Returns the latencies `others` plus those of the readers, which come from their tallies because no trace record shows their wait for a
+ * timestamp.
+ */
 export function withReadersLatency(others: Sketch, run: Run): Sketch {
   const all = others.clone();
   for (const { tally } of readersIn(run)) all.merge(tally.latency);
@@ -87,7 +90,7 @@ export function readerReports(run: Run): ReaderReport[] {
   });
 }
 
-/** `told` gives the English, which the page's engine does not load with this part. */
+/** Returns the report's warnings about readers. `told` formats a failure in English, which the page's engine does not load with this module. */
 export function readerWarnings(run: Run, told: (cause: Failure) => string): string[] {
   return readersIn(run).flatMap(({ id, process, tally }) => {
     const { issued, failed, lastFailure, served, fallbacks } = tally;

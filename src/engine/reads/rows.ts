@@ -18,7 +18,7 @@ import { lagUs, pdTimeUs } from '../run/watch.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 
-/** What a frame has of readers and safe timestamps. */
+/** The readers and safe timestamps of a frame. */
 export function readsRow(run: Run, at = new Present(run)): ReadsRow {
   return {
     readers: readersOf(run.scenario).map((spec) => readerRow(spec, run)),
@@ -48,19 +48,22 @@ export function readerRow(spec: ReadsWorkload, { scenario, world }: Run): Reader
   };
 }
 
-/** The replicas of a store, each with what the store knows of its safe ts. One that is down has none. */
+/** Returns a store's replicas, each with what the store knows of its safe ts; empty if the store is down. */
 export function replicasOf(store: StoreId, world: World) {
   if (world.process(storeProcess(store)).health === 'down') return [];
   return storeOf(world, store).replicaReads?.status(world.now) ?? [];
 }
 
-/** A follower that has heard its leader's newest safe ts is held by whatever holds the leader. */
+/**
+ * Returns each replica's safe ts and what holds it back. A follower that has its leader's newest safe ts is held back by whatever holds the
+ * leader.
+ */
 export function safeTsRows(run: Run, at = new Present(run)): SafeTsRow[] {
   const { scenario, world } = run;
   const replicas = storeIds(world).flatMap((store) =>
     replicasOf(store, world).map((each) => ({ ...each, store })),
   );
-  // A former leader may not know yet, but its safe ts is the older one.
+  // If two replicas claim to lead, keep the one with the newer safe ts: a former leader may not know yet that it was replaced.
   const leaders = new Map(
     replicas
       .filter(({ isLeader }) => isLeader)

@@ -6,7 +6,7 @@ type Played = ReturnType<typeof playReaders>;
 
 const SLOW = { far: { thinkUs: '500ms' } };
 
-/** How old each safe ts of a store was when it took it, in ms. The leader's come fresh from PD. */
+/** How old each safe ts of a store was when the store adopted it, in ms. The leader's come fresh from PD. */
 function agesAt(store: number, { all }: Played, from = 0): number[] {
   const [granted] = all('tso.granted', 1);
   const originMs = granted === undefined ? NaN : physicalMs(granted.last) - granted.s * 1_000;

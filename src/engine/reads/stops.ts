@@ -5,11 +5,11 @@ import type { TraceEvent } from '../../model/trace.ts';
 import type { World } from '../../sim/world.ts';
 import { clientActor } from '../servers/clients.ts';
 
-/** A time in which a reader with work left was down or paused. It sends nothing then, so its own tally cannot show the gap. */
+/** A period in which a reader with work left was down or paused. It sends nothing then, so its own tally cannot show the gap. */
 export interface ReaderStop {
   readonly process: ProcessId;
   readonly from: SimTime;
-  /** Null while it lasts. */
+  /** When the reader came back; null while it is still stopped. */
   readonly until: SimTime | null;
 }
 

@@ -7,7 +7,10 @@ import type { Run } from '../run/run.ts';
 import { storeIds, storeOf, storeProcess } from '../servers/stores.ts';
 import { readerActor } from './readers.ts';
 
-/** Each reader with its tally, and the ages of its open reads. One that is down has lost them, though its actor learns that only at the restart. */
+/**
+ * Returns each reader with its tally and the ages of its open reads. A reader that is down has lost those reads, although its actor learns
+ * that only at the restart.
+ */
 export function readersIn({ scenario, world }: Pick<Run, 'scenario' | 'world'>) {
   return readersOf(scenario).map(({ id }) => {
     const process = world.process(readerProcess(id));
@@ -18,7 +21,7 @@ export function readersIn({ scenario, world }: Pick<Run, 'scenario' | 'world'>) 
   });
 }
 
-/** Its calls and their answers, and the read index messages for them. */
+/** The cross-zone bytes of a reader's calls and their answers, and of the read index messages for them. */
 export function crossAzBytesOf(reader: Process, world: World): number {
   return reader.crossZoneBytes + readIndexBytes(reader.id, world);
 }

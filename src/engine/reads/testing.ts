@@ -4,7 +4,7 @@ import type { Incident } from '../incidents/testing.ts';
 
 export const BANK = { kind: 'bank', id: 'bank', threads: 1, thinkUs: '100ms', sumPercent: 0 };
 
-/** PD and all leaders are in zone 1, and zone 3 is this far from the other two. Tests only. */
+/** Cluster settings with PD and all leaders in zone 1, and zone 3 a round trip of `roundTripUs` from the other two. Tests only. */
 export function farZone(roundTripUs: number) {
   const distances = ['az-1', 'az-2'].map((zone) => ({ between: [zone, 'az-3'], roundTripUs }));
   return { leaderAz: 'az-1', distances };

@@ -8,7 +8,7 @@ import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import { maxTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
-/** What a client was told is committed. The pairs of a raw batch get a timestamp per Region, and share `unit`. */
+/** A write that was acknowledged to a client. The pairs of a raw batch get a timestamp per Region, and share `unit`. */
 interface Told {
   readonly unit: number;
   readonly key: string;
@@ -22,36 +22,39 @@ interface Written {
   readonly value: string | null;
 }
 
-/** A lock downstream. `before`: what its key showed until its primary was committed; null while that is not. */
+/**
+ * A lock in the downstream cluster. `before` is the timestamp that its key showed until the primary was committed, or null while the
+ * primary is not.
+ */
 interface Locked extends Written {
   readonly before: number | null;
 }
 
 const TIDY_FROM = 256;
 
-/** Compares acknowledged writes with what a reader of the second cluster sees, whichever process wrote it. */
+/** Compares acknowledged writes with what a reader of the downstream cluster sees, whichever process wrote it. */
 export class AckedWrites {
-  /** What is not known to be there for good. */
+  /** The acknowledged writes that are not yet known to be downstream permanently. */
   private told: Told[] = [];
-  /** Upstream versions of records: an undo or a flashback does not say which one it brings back. */
+  /** The upstream versions of records, kept because an undo or a flashback does not say which version it restores. */
   private versions: Written[] = [];
-  /** By key, the upstream timestamp of what the second cluster shows. */
+  /** For each key, the upstream timestamp of the version that the downstream cluster shows. */
   private shown = new NumberChunks();
   private locks = new Map<string, Locked>();
   private batches = new Map<number, number>();
   private tidyAt = TIDY_FROM;
   /** Counts the changes of `told` and `shown`. */
   private changes = 0;
-  /** The newest change that has arrived. */
+  /** The timestamp of the newest change that has arrived downstream. */
   applied = TS_ZERO;
 
-  /** `database`: the changefeed whose SQL database stands in for the second cluster, if any. */
+  /** `database` is the changefeed whose SQL database takes the place of the downstream cluster, if any. */
   constructor(
     private readonly basis: Pick<Basis, 'keys' | 'writes' | 'owed'>,
     readonly database: ChangefeedId | null = null,
   ) {}
 
-  /** `horizon`: no recovery goes further back. */
+  /** Processes a trace event. `horizon` is the oldest timestamp that a recovery can go back to. */
   observe(event: TraceEvent, horizon: Ts): void {
     switch (event.kind) {
       case 'txn.committed':
@@ -102,7 +105,10 @@ export class AckedWrites {
     return [this.changes, ...this.basis.owed.inputs];
   }
 
-  /** What the second cluster lacks, the oldest first; with `ts`, what it would lack as a copy of that moment. Tables that a filter leaves out do not count. */
+  /**
+   * Returns the transactions that the downstream cluster lacks, oldest first; with `ts`, those that it would lack as a copy of that moment.
+   * Tables that a filter leaves out do not count.
+   */
   missing(ts: Ts | null = null): readonly MissingTxn[] {
     const lacks = (row: Told): boolean =>
       row.ts > (ts ?? this.shownOf(row.key)) &&
@@ -133,7 +139,7 @@ export class AckedWrites {
     return copy;
   }
 
-  /** With its first key a whole transaction is committed: readers resolve the other locks. */
+  /** Tracks a transaction's step downstream. Committing the first key commits the whole transaction, since readers resolve the other locks. */
   private onDownstream(
     event: EventOf<'txn.prewrite-proposed' | 'txn.commit-proposed' | 'txn.rollback-proposed'>,
   ): void {
@@ -158,13 +164,13 @@ export class AckedWrites {
     }
   }
 
-  /** A row that came and went since `claimedTs` is not written back, and is as it was then. */
+  /** Handles the end of a recovery. A row inserted and deleted after `claimedTs` is not written back, and so is as it was at `claimedTs`. */
   private onRecovered(claimedTs: Ts): void {
     for (const { key, ts, value } of this.versions)
       if (value === null && ts > claimedTs && ts === this.shownOf(key)) this.show(key, claimedTs);
   }
 
-  /** A backup has no deletions: the key is just not in it. */
+  /** Handles a restore. A backup has no deletions, so a deleted key that is simply absent counts as deleted. */
   private onRestored(): void {
     for (const { key, ts, deletes } of this.told.toReversed())
       if (deletes && this.shownOf(key) === 0) this.show(key, ts);
@@ -174,7 +180,7 @@ export class AckedWrites {
     return this.versions.findLast((each) => each.key === key && each.value === value)?.ts ?? TS_ZERO;
   }
 
-  /** Deletions look alike, so a lock is taken for the oldest one that it can be. */
+  /** Returns the upstream deletion that a lock represents. Deletions look alike, so this is the oldest possible one. */
   private nextDeletion(key: string): Ts {
     const shown = this.shownOf(key) as Ts;
     return (
@@ -192,7 +198,10 @@ export class AckedWrites {
     this.changes++;
   }
 
-  /** Whenever the list has doubled, so that a changefeed that stands still costs no more per write. */
+  /**
+   * Drops the writes that are downstream permanently. Runs whenever the list has doubled, so that a stalled changefeed adds no cost per
+   * write.
+   */
   private tidy(horizon: Ts): void {
     const isOpen = ({ key, ts }: Told | Written): boolean => ts > horizon || ts > this.shownOf(key);
     const open = new Set(this.told.filter(isOpen).map(({ unit }) => unit));

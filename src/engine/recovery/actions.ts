@@ -78,7 +78,7 @@ export const DISASTER_HANDLERS = {
   },
 } satisfies Partial<Handlers>;
 
-/** They write to the first cluster, or take it for the primary one. */
+/** Actions that are refused after a switchover, because they write to the former upstream cluster or assume that it is the primary. */
 const BEFORE_SWITCHOVER: ReadonlySet<ActionKind> = new Set<ActionKind>([
   'put',
   'delete',
@@ -108,7 +108,10 @@ export function whyNotSinceSwitchover(
     : null;
 }
 
-/** A tool that is restarted does its work again, so it needs what its command needed. Null of other processes. */
+/**
+ * Why a recovery tool cannot be restarted; null for other processes. A restarted tool does its work again, so it has the preconditions of
+ * its command.
+ */
 export function whyNotToolAgain(process: ProcessId, at: Situation): RefusalStatement | null {
   const tools = toolsOf(at.world);
   const name = tools.find(({ id }) => id === process)?.tool.name;
@@ -131,7 +134,10 @@ function whyNotItsParameters({
   return storage !== undefined && way !== 'redo' ? ['no.parameter-of-way', 'storage', 'redo'] : null;
 }
 
-/** The log begins at the checkpoint, so any other database would lack what came before. */
+/**
+ * Refuses to apply a redo log to any sink but its changefeed's. The log begins at the checkpoint, so another database would lack what came
+ * before.
+ */
 function whyNotThere({ sink }: ActionOf['recover'], { scenario }: Situation): RefusalStatement | null {
   if (sink === undefined) return null;
   const target = parseSinkUri(sink);
@@ -155,7 +161,7 @@ function whyNotRecover(way: RecoveryWay, at: Situation): RefusalStatement | null
   return way === 'redo' && standing.failover?.wentBack === true ? ['no.redo-after-undo'] : null;
 }
 
-/** While upstream lives, every changefeed into the downstream must stand still. */
+/** Why a redo drill cannot start: while the upstream cluster lives, every changefeed into the same downstream must be paused. */
 function whyNoDrill(at: Situation): RefusalStatement | null {
   const { scenario, world, standing } = at;
   const { id, sink = DEFAULT_SINK } = must(changefeedWithRedo(scenario), 'changefeed');
@@ -168,7 +174,7 @@ function whyNoDrill(at: Situation): RefusalStatement | null {
   return running === undefined ? null : ['no.redo-unpaused', running];
 }
 
-/** A drill must end before its changefeed writes again or its log is deleted. */
+/** Refuses actions that conflict with a running redo drill, which must end before its changefeed writes again or its log is deleted. */
 export function whyNotDuringDrill(action: Action, { scenario, world }: Situation): RefusalStatement | null {
   if (
     action.do !== 'createChangefeed' &&
@@ -184,7 +190,10 @@ export function whyNotDuringDrill(action: Action, { scenario, world }: Situation
     : null;
 }
 
-/** A capture that outlives the disaster writes until its lease ends, and one with a paused changefeed until it has closed its spans. */
+/**
+ * Returns a process that may still write downstream. A capture that outlives the disaster writes until its lease ends, and one with a
+ * paused changefeed until it has closed its spans.
+ */
 function whoMayWrite(at: Situation): ProcessId | null {
   const { world, standing } = at;
   const capture = captures(world).find((process) => {

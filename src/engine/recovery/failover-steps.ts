@@ -17,11 +17,11 @@ import { infoOfChangefeed, stateOfChangefeed } from '../servers/changefeeds.ts';
 import type { Stage } from '../actions/handler.ts';
 import { ORDER_BYTES } from '../actions/orders.ts';
 
-/** Without a bank the probe finds the first account missing, and deletes it. */
+/** The probe's settings in a run without a bank. The probe then finds the first account missing, and deletes it. */
 const NO_BANK = { accounts: 1, lockTtlMs: 3_000 };
 const LOOK_EVERY_US = 100 * US_PER_MS;
 
-/** What the operator learns from a record; the same object where that is nothing. */
+/** Updates the failover state from a trace record. Returns the same object if the record changes nothing. */
 export function followFailover(failover: Failover, { at, event }: TraceRecord): Failover {
   switch (event.kind) {
     case 'backup.ended':
@@ -41,7 +41,7 @@ export function followFailover(failover: Failover, { at, event }: TraceRecord): 
   }
 }
 
-/** The operator looks, and takes the next step if it is time for that. */
+/** Takes the failover's next step if its condition is met, and schedules the next check. */
 export function advanceFailover(failover: Failover, on: Stage, progress: Progress): Failover {
   const change = stepOf(failover, on, progress);
   return { ...failover, nextAt: on.world.now + (change === null ? LOOK_EVERY_US : 0), ...change };
@@ -65,11 +65,11 @@ function stepOf(
     case 'remove':
       return reverse(changefeed, on, progress);
     case 'create':
-      // Only what is written after its start ts will reach the first cluster.
+      // Wait for the reversed changefeed: only what is written after its start ts will reach the former upstream cluster.
       return stateOfChangefeed(reversedId(changefeed), world) === 'normal' ? { step: 'open' } : null;
     case 'open':
       enter('first-commit', world);
-      // After a disaster the workloads stay off, so that the recovered state can be looked at and another way tried.
+      // After a disaster the workloads stay off, so that the recovered state can be inspected and another recovery method tried.
       if (!world.hasProcess(SECOND_CLIENT))
         startSecondClient(switched === null ? [] : withoutReaders(scenario), scenario, world);
       return { step: 'probe' };
@@ -104,7 +104,10 @@ function stopWrites(
   return { step: 'drain', stopTs };
 }
 
-/** The old changefeed must be gone first: it would copy back what the new one writes. */
+/**
+ * Removes the changefeed, and then starts one in the opposite direction. The old one must be gone first, or it would copy back what the new
+ * one writes.
+ */
 function reverse(
   changefeed: ChangefeedId,
   { scenario, world, standing }: Stage,
@@ -130,7 +133,7 @@ function reverse(
   return { step: 'create' };
 }
 
-/** Again whenever the client has given the last one up. */
+/** Sends a probe transaction to the downstream cluster, and another whenever the client has given the last one up. */
 function probe(scenario: ScenarioDoc, world: World): void {
   const client = world.process(SECOND_CLIENT);
   if (client.health !== 'up' || clientActor(client).totals().inFlight > 0) return;

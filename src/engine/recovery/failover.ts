@@ -9,24 +9,24 @@ import { toolsOf } from './tools.ts';
 import type { Stage } from '../actions/handler.ts';
 
 /**
- * What the operator does around the tools, and remembers of them:
+ * The state of the operator's failover procedure, which runs around the recovery tools:
  *
  *     switchover ──▶ stop-writes ──▶ drain ──▶ remove ──▶ create ──┐
  *                                          a tool has ended ───────┴──▶ open ──▶ probe ──▶ served ──▶ idle
  */
 export interface Failover {
   readonly step: 'idle' | 'stop-writes' | 'drain' | 'remove' | 'create' | 'open' | 'probe' | 'served';
-  /** When the operator looks next. */
+  /** When the procedure next checks whether it can take a step. */
   readonly nextAt: SimTime;
-  /** The changefeed that a switchover reverses; null without one. */
+  /** The changefeed that a switchover reverses; null if there was no switchover. */
   readonly switched: ChangefeedId | null;
-  /** Of a switchover: above all that the workloads wrote to the first cluster. */
+  /** In a switchover, a timestamp above everything that the workloads wrote to the upstream cluster. */
   readonly stopTs: Ts;
-  /** Undo or flashback has begun to write. */
+  /** True once an undo or a flashback has begun to write. */
   readonly wentBack: boolean;
-  /** The application moves to the second cluster when a tool has ended: not so in a drill, or with an SQL database. */
+  /** True if the application moves to the downstream cluster when a tool has ended. False in a drill, or with an SQL database. */
   readonly moves: boolean;
-  /** Of the newest finished backup. */
+  /** The timestamp of the newest finished backup; null if there is none. */
   readonly backupTs: Ts | null;
 }
 
@@ -44,7 +44,7 @@ export function idleFailover(): Failover {
   };
 }
 
-/** A tool is at work, or the application has not moved to the second cluster yet. */
+/** True while a recovery tool is working, or the application is still moving to the downstream cluster. */
 export function isRecovering(failover: Failover | null, world: World): boolean {
   return (failover !== null && failover.step !== 'idle') || toolsOf(world).some(({ working }) => working);
 }

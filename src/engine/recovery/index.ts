@@ -1,4 +1,4 @@
-/** Disaster recovery as the rest of the engine sees it. Nothing else of this folder is imported from outside. */
+/** The entry point of disaster recovery. Nothing else in this folder is imported from outside. */
 export { AckedWrites } from './acked-writes.ts';
 export { DISASTER_HANDLERS, whyNotDuringDrill, whyNotSinceSwitchover, whyNotToolAgain } from './actions.ts';
 export { isRecovering, type Failover } from './failover.ts';

@@ -21,30 +21,33 @@ interface Phase {
   readonly at: SimTime;
 }
 
-/** The transactions that the second cluster lacks, in sum. */
+/** A summary of the transactions that the downstream cluster lacks. */
 interface Lacking extends Pick<DataLoss, 'lostTxns' | 'tornTxns'> {
   readonly oldestTs: Ts | null;
 }
 
-/** What a disaster costs: which transactions are gone or torn, how old the state is that one gets back, and how long that takes. */
+/** Measures what a disaster costs: which transactions are lost or torn, how old the recovered state is, and how long the recovery takes. */
 export class Losses {
   /** The newest syncpoints that an undo or a flashback can go to. */
   private points: readonly Ts[] = [];
-  /** How far the redo log is complete. */
+  /** The timestamp up to which the redo log is complete. */
   private durable = TS_ZERO;
-  /** The newer of both, step by step. Before the first, everything since the start is at risk. */
+  /**
+   * The history of the recovery point, which is the newer of the last syncpoint and the redo log's end. Before there is one, everything
+   * since the start is at risk.
+   */
   private reachable = new AgeLog();
   private way: RecoveryReport['way'] = null;
   private claimedTs: Ts | null = null;
-  /** The first begins with the disaster. */
+  /** The phases of the recovery so far. The first begins with the disaster. */
   private phases: readonly Phase[] = [];
   private ended = false;
   private servedAt: SimTime | null = null;
-  /** Why the newest tool gave up, unless the downstream has been recovered. */
+  /** Why the most recent recovery tool gave up; null if none did, or the downstream has been recovered. */
   gaveUp: ToolError | null = null;
   private readonly summed = new Memo<Lacking & { readonly keys: readonly string[] }>();
 
-  /** `rewindable`: the changefeed with syncpoints, if there is one. */
+  /** `rewindable` is the changefeed with syncpoints, if there is one. */
   constructor(
     readonly acked: AckedWrites,
     private readonly rewindable: ChangefeedId | null,
@@ -54,7 +57,7 @@ export class Losses {
 
   observe(at: SimTime, event: TraceEvent): void {
     const { kind } = event;
-    // What is written after a switchover is no part of its bill.
+    // Writes after a finished switchover do not count towards its losses.
     if (this.way !== 'switchover' || !this.ended)
       this.acked.observe(event, this.rewindable === null ? TS_MAX : (this.points[0] ?? TS_ZERO));
     if (kind === 'syncpoint.written' && event.changefeed === this.rewindable)
@@ -68,8 +71,8 @@ export class Losses {
   }
 
   /**
-   * The age of the newest state that a recovery could reach; −1 after a disaster. Without a syncpoint or a redo log, only the changes
-   * up to the checkpoint are sure to be there.
+   * The age of the newest state that a recovery could reach; −1 after a disaster. Without a syncpoint or a redo log, only the changes up to
+   * the checkpoint are sure to be downstream.
    */
   atRiskUs(now: SimTime, checkpointLagUs: number): number {
     if (this.phases.length > 0) return -1;
@@ -77,29 +80,32 @@ export class Losses {
     return this.reachable.ageAt(now) ?? -1;
   }
 
-  /** The same over a stretch, with syncpoints or a redo log. After a disaster without any recovery point, it has no present value. */
+  /**
+   * The age of the recovery point over a time range, with syncpoints or a redo log. After a disaster without any recovery point,
+   * `presentUs` is null.
+   */
   atRisk(from: SimTime, to: SimTime): Age {
     const { reachable } = this;
     const disasterAt = this.phases[0]?.at ?? Infinity;
     const age = ageOf([reachable], from, Math.min(to, disasterAt));
     if (to < disasterAt) return age;
-    // A point that was on its way may land after the disaster.
+    // A recovery point that was in flight may be written after the disaster.
     const us = reachable.startedAt <= to ? reachable.ageAt(to) : null;
     return { ...age, presentUs: us === null ? null : Math.max(0, us - (to - disasterAt)) };
   }
 
-  /** Whether the recovery point had yet to complete a period at the disaster, or else by `now`. */
+  /** True if the recovery point had not completed a period by the disaster or, without a disaster, by `now`. */
   isInFirstPeriod(now: SimTime): boolean {
     return this.reachable.isInFirstPeriod(this.phases[0]?.at ?? now);
   }
 
-  /** Null before a disaster. `equal`: nothing was found to differ after a recovery. */
+  /** Returns the recovery report; null before a disaster. `equal` is true if no check found a difference after the recovery. */
   report(now: SimTime, equal: boolean): RecoveryReport | null {
     const { servedAt, claimedTs, way, phases, ended } = this;
     const disasterAt = phases[0]?.at;
     if (disasterAt === undefined) return null;
     const over = servedAt ?? now;
-    // A switchover waits for what is still on its way, and between its last write and its timestamp there is nothing to lose.
+    // A switchover loses nothing: it waits for the changes in flight, and no write lies between its last write and its timestamp.
     const { rpoMs, lostTxns, tornTxns } = lossAt(
       way === 'switchover' && !ended ? sumOf([]) : this.lacking(),
       disasterAt,
@@ -118,7 +124,7 @@ export class Losses {
     };
   }
 
-  /** What a disaster has cost, for the verdict; `cause` is null without one. */
+  /** Returns what a disaster has cost, as damage for the verdict. `cause` is null if there was no disaster. */
   caveats(cause: Cause | null): readonly Caveat[] {
     if (cause === null) return [];
     const { gaveUp } = this;
@@ -150,7 +156,10 @@ export class Losses {
     return copy;
   }
 
-  /** Every sample after a disaster asks for it, and only a recovery or a write still under way changes it. */
+  /**
+   * Summarises what the downstream lacks. Memoised, because every sample after a disaster asks, and only a recovery or a write in flight
+   * changes it.
+   */
   private lacking() {
     return this.summed.get(this.acked.inputs, () => {
       const missing = this.acked.missing();
@@ -179,7 +188,7 @@ export class Losses {
         return;
       case 'recovery.ended':
         this.ended = true;
-        // Nobody simulates an application on an SQL database: it could start now.
+        // No application is simulated on an SQL database, so service counts as restored now.
         if (this.acked.database !== null) this.servedAt = at;
         return;
       case 'backup.restored':
@@ -217,7 +226,7 @@ function sumOf(missing: readonly MissingTxn[]): Lacking {
   return { oldestTs: missing[0]?.ts ?? null, lostTxns, tornTxns: missing.length - lostTxns };
 }
 
-/** Without a claimed timestamp the loss begins at the oldest transaction that is not wholly there. */
+/** Computes the data loss at `at`. Without a claimed timestamp, the loss begins at the oldest transaction that is not wholly downstream. */
 function lossAt({ oldestTs, lostTxns, tornTxns }: Lacking, at: SimTime, claimedTs: Ts | null): DataLoss {
   const reached = claimedTs ?? oldestTs;
   const rpoMs = reached === null ? 0 : Math.max(0, at / US_PER_MS - physicalMs(reached));

@@ -8,7 +8,7 @@ const cut = (at: string, from: string, to: string): string =>
   `at=${at} fault id=${from} fault=cut-link from=${from} to=${to}`;
 const REDO_AT = (at: string): readonly string[] => [`at=${at} disaster`, `at=${at} recover way=redo`];
 
-/** Checks that were violated, and what else went wrong. */
+/** Returns the run's violations, and the reasons of failed recoveries and of changefeeds that left the normal state. */
 function symptomsOf(run: Played): readonly string[] {
   const failures = [
     ...run.all('recovery.failed'),

@@ -9,7 +9,7 @@ const RESUME = 'resumeChangefeed changefeed=cf-1';
 const claimed = (run: Played) => must(run.all('recovery.ended').at(-1), 'end of the tool').claimedTs;
 
 describe('into the second cluster', () => {
-  /** One of the two writers is cut off, so the log has rows that the second cluster lacks. */
+  /** In this run one of the two captures is cut off, so the redo log has rows that the downstream cluster lacks. */
   const behind = (story: string) =>
     new Played(
       variantOf(
@@ -67,7 +67,7 @@ describe('into an SQL database', () => {
       4.5,
     );
 
-  /** From the statements that the database has executed: the last one that names an account wins. */
+  /** Reads the balances from the statements that the database has executed. The last statement that names an account wins. */
   function balances(run: Played): Record<string, string> {
     const text = run.engine.written().find(({ path }) => path === 'mysql-1/statements.sql')?.text ?? '';
     const found = text.matchAll(/\((\d+),(-?\d+),|SET `id` = (\d+), `balance` = (-?\d+)/g);

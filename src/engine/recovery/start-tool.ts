@@ -56,7 +56,7 @@ export function startRecovery(
   });
 }
 
-/** The defaults are those of tikv-br (migration: br/pkg/utils/safe_point.go). */
+/** Starts a backup or restore tool. The defaults are those of tikv-br (migration: br/pkg/utils/safe_point.go). */
 export function startBr(action: ActionOf['backup' | 'restore'], scenario: ScenarioDoc, world: World): void {
   const { storage, startKey = '', endKey = '', ratelimit = Infinity, checksum } = action;
   const br = {
@@ -80,7 +80,7 @@ export function startBr(action: ActionOf['backup' | 'restore'], scenario: Scenar
   );
 }
 
-/** A tool stands beside the cluster that it works on, and is lost with it. */
+/** Starts a tool as a new process. It runs in the zone of the cluster that it works on, and is lost with that cluster. */
 function startTool(
   cluster: ClusterName,
   scenario: ScenarioDoc,

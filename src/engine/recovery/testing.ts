@@ -14,7 +14,7 @@ import { engineOf, storyOf } from '../testing.ts';
 
 export const S = 1_000_000;
 
-/** A story with these commands in place of its own, and with settings as for `--set`. Tests only. */
+/** Returns a story with these commands in place of its own, and with settings as for `--set`. Tests only. */
 export function variantOf(
   id: string,
   commands: readonly string[] | null,
@@ -31,7 +31,7 @@ export function variantOf(
   return scenario.value;
 }
 
-/** A run, and what a test asks of its trace. Tests only. */
+/** A played run, with helpers to query its trace. Tests only. */
 export class Played {
   readonly engine: Engine;
   private readonly records: TraceRecord[] = [];
@@ -57,7 +57,7 @@ export class Played {
     return must(this.engine.report().recovery, 'recovery');
   }
 
-  /** Carries a line out and plays on. Returns why the engine or the tool would not, else ''. */
+  /** Performs the action `line` and plays on for `thenS` seconds. Returns why the engine or the tool refused it, or ''. */
   type(line: string, thenS = 1): string {
     const action = parseAction(line);
     if (!action.ok) return action.error;
@@ -71,7 +71,7 @@ export class Played {
     return '';
   }
 
-  /** Plays on until `count` more such events have happened. */
+  /** Plays on until `count` more events of this kind have happened. */
   until(kind: TraceKind, count = 1): void {
     for (let seen = this.records.length, left = count; left > 0; this.engine.step('event')) {
       if (this.engine.ended) throw new Error(`no ${kind}`);
@@ -80,7 +80,7 @@ export class Played {
     }
   }
 
-  /** The accounts of a cluster as of `ts`, by the trace alone. */
+  /** The accounts of a cluster as of `ts`, computed from the trace alone. */
   accounts(cluster: ClusterName, ts: number = TS_MAX): Readonly<Record<string, string | null>> {
     const commits = this.all('txn.commit-proposed').filter(
       (each) => each.cluster === cluster && each.ts <= ts && each.key.startsWith('t1_'),
@@ -88,7 +88,7 @@ export class Played {
     return Object.fromEntries(commits.toSorted((a, b) => a.ts - b.ts).map(({ key, value }) => [key, value]));
   }
 
-  /** How many writes the second cluster has taken. */
+  /** How many writes the downstream cluster has taken. */
   get writesDownstream(): number {
     return [...this.all('txn.commit-proposed'), ...this.all('raw.proposed')].filter(
       ({ cluster }) => cluster === 'recovery',

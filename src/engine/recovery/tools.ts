@@ -18,31 +18,31 @@ import { StatusTap } from '../../systems/ticdc/status-tap.ts';
 import { Builder } from '../servers/builder.ts';
 import { membersOf, RECOVERY_PD, UPSTREAM_PD } from '../servers/members.ts';
 
-/** The processes of disaster recovery. Nothing of them is there before an action starts them. */
+/** The processes of disaster recovery. None of them exists until an action starts it. */
 
-/** The application, once it is pointed at the second cluster. */
+/** The client that represents the application once it has moved to the downstream cluster. */
 export const SECOND_CLIENT: ProcessId = 'r-client-1';
 const SECOND_ETCD: ProcessId = 'r-etcd-1';
 const SECOND_CAPTURE: ProcessId = 'r-capture-a';
-/** Above all request ids of upstream clients. */
+/** The downstream client's first request id, above all those of upstream clients. */
 const FIRST_REQUEST = 100_000_000_001;
 
-/** The changefeed whose syncpoints a recovery goes by, null when none has any. */
+/** The changefeed whose syncpoints a recovery uses; null if no changefeed has syncpoints. */
 export function changefeedWithPoints({ cluster }: ScenarioDoc) {
   return cluster.changefeeds.find(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined) ?? null;
 }
 
-/** The changefeed whose redo log a recovery applies, null when none has any. */
+/** The changefeed whose redo log a recovery applies; null if no changefeed has one. */
 export function changefeedWithRedo({ cluster }: ScenarioDoc) {
   return cluster.changefeeds.find(({ redo }) => redo !== undefined) ?? null;
 }
 
-/** The changefeed whose SQL database takes the place of the second cluster in a recovery, null when there is none. */
+/** The changefeed whose SQL database takes the place of the downstream cluster in a recovery; null if there is none. */
 export function changefeedIntoDatabase(scenario: ScenarioDoc) {
   return scenario.cluster.recovery === null ? changefeedWithRedo(scenario) : null;
 }
 
-/** In the order in which they were started. */
+/** Returns the recovery and backup tools, in the order in which they were started. */
 export function toolsOf(
   world: World,
 ): { readonly id: ProcessId; readonly tool: Tool; readonly working: boolean }[] {
@@ -51,13 +51,13 @@ export function toolsOf(
   );
 }
 
-/** A flashback that has begun and not ended. */
+/** The state of a flashback that has begun and not ended; null if there is none. */
 export function flashbackJob(world: World): RewindState | null {
   const tools = toolsOf(world).map(({ tool }) => tool);
   return tools.findLast((tool) => tool instanceof Flashback)?.job ?? null;
 }
 
-/** What an undo writes, as SQL; '' of other processes. */
+/** The SQL that an undo tool writes; '' for any other process. */
 export function undoSqlOf({ actor }: Process): string {
   return actor instanceof Undo ? actor.sql : '';
 }
@@ -76,7 +76,7 @@ export function startSecondClient(
   new Builder(scenario, world).add(SECOND_CLIENT, 'client', 'recovery', zoneOf('recovery', scenario), actor);
 }
 
-/** A capture cluster of the second cluster's own, with one changefeed into the first. */
+/** Starts a capture and an etcd for the downstream cluster, with one changefeed back into the upstream cluster. */
 export function startReversedChangefeed(
   changefeed: Omit<ConfiguredChangefeed, 'atUs' | 'endKey' | 'spans'>,
   scenario: ScenarioDoc,
@@ -106,7 +106,7 @@ export function zoneOf(cluster: ClusterName, scenario: ScenarioDoc): ZoneId {
     : (scenario.cluster.recovery?.az ?? scenario.cluster.clientAz);
 }
 
-/** Of the newest tool, if that is an undo. */
+/** The progress of the newest tool if it is an undo; otherwise null. */
 export function undoRowOf(world: World): UndoRow | null {
   const newest = toolsOf(world).at(-1);
   return newest?.tool instanceof Undo ? newest.tool.progress(newest.working) : null;

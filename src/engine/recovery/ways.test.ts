@@ -7,7 +7,7 @@ import { storyOf } from '../testing.ts';
 import { Played, S, variantOf } from './testing.ts';
 
 const CUT = 'at=4.6s fault id=cut fault=cut-link from=capture-b to=r-store-101';
-/** Just after the disaster, with syncpoints, a redo log and a second cluster of three Regions. */
+/** Plays a run to just after the disaster, with syncpoints, a redo log and a downstream cluster of three Regions. */
 const struck = (set: readonly string[] = []) =>
   new Played(
     variantOf(
@@ -180,7 +180,7 @@ test('a switchover outlives its captures, and then the first cluster follows the
   expect(run.type('switchover')).toContain('once a switchover has begun');
   expect(run.type('put key=a value=1')).toContain('the upstream cluster is the standby');
   expect(run.type('createChangefeed changefeed=cf-2')).toContain('BDR mode');
-  // The changefeed of its document must not come back with a capture.
+  // Restarting a capture must not bring back the changefeed that the document declares.
   for (const line of ['kill process=capture-a', 'restart process=capture-a']) run.type(line, 0.1);
   run.until('run.drained');
   const { claimedTs } = run.bill;

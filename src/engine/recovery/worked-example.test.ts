@@ -8,7 +8,7 @@ import { Analysis } from '../analysis/analysis.ts';
 import { startRun } from '../run/start.ts';
 import { S, variantOf } from './testing.ts';
 
-/** Two spans stand for the tables A and B. */
+/** The keys of the example. Two spans represent its tables A and B. */
 const [A1, A2, B1, B2] = ['t1_r1', 't1_r2', 't1_r6', 't1_r7'] as const;
 const TXNS: readonly (readonly [atS: number, reads: readonly string[], program: Program])[] = [
   [1, [A1, B1], { type: 'open', balance: 1, note: 'tx1' }],
@@ -16,7 +16,7 @@ const TXNS: readonly (readonly [atS: number, reads: readonly string[], program: 
   [12.9, [A2, B2], { type: 'open', balance: 9, note: 'tx3' }],
 ];
 
-/** The source is as good as ideal: one Region on one store, which resolves every 20 ms. The bank never begins. */
+/** Settings for a nearly ideal source: one Region on one store, which resolves every 20 ms. The bank workload never begins. */
 const SETTINGS = [
   ...[
     'cluster.splitKeys=[]',

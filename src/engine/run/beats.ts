@@ -22,11 +22,11 @@ const NONE: readonly Seen[] = [];
 const cuesOf = (beats: readonly Beat[]): Cue[] =>
   beats.flatMap(({ id, on }) => ('kind' in on ? { id, on } : []));
 
-/** Empty if that caption has been removed, or moved to a fixed time. */
+/** Returns the caption with this id if it waits for an event; empty if it has been removed, or moved to a fixed time. */
 const cuedBy = (id: unknown, written: readonly Beat[]) =>
   written.filter((beat) => beat.id === id && 'kind' in beat.on);
 
-/** In a run, a caption's mark says only its id. */
+/** Fills in the text of the captions' timeline marks, which in a run hold only the caption's id. */
 export function withCaptionWords(marks: readonly MarkRow[], written: readonly Beat[]): MarkRow[] {
   return marks.flatMap((mark) =>
     mark.kind === 'caption'
@@ -36,12 +36,12 @@ export function withCaptionWords(marks: readonly MarkRow[], written: readonly Be
 }
 
 /**
- * Follows the trace, and knows when the events of captions have happened. It keeps no words, so those can change without a new run:
- * `written` is always the captions of the present document.
+ * Follows the trace to learn when the events that captions wait for have happened. It keeps no caption text, so the text can change without
+ * a new run. `written` is always the captions of the current document.
  */
 export class Beats {
   private readonly kinds: ReadonlySet<TraceKind>;
-  /** Matches so far, per cue. */
+  /** For each cue, the number of matching records so far. */
   private matches: Int32Array;
   private seen = NONE;
 
@@ -54,12 +54,12 @@ export class Beats {
     return new Beats(cuesOf(written));
   }
 
-  /** Whether it has counted every event that these captions wait for. */
+  /** True if this tracker has counted every event that the captions `written` wait for. */
   follows(written: readonly Beat[]): boolean {
     return cuesOf(written).every((cue) => this.cues.some((own) => samePlain(own, cue)));
   }
 
-  /** Returns the captions whose event this record is. */
+  /** Returns the captions that this record triggers. */
   observe(record: TraceRecord): readonly Seen[] {
     const { at, event } = record;
     if (this.kinds.size === 0 || !this.kinds.has(event.kind)) return NONE;
@@ -74,14 +74,14 @@ export class Beats {
     return this.seen.length === known ? NONE : this.seen.slice(known);
   }
 
-  /** When each caption comes; null for one whose event has not happened. */
+  /** When each caption appears; null for one whose event has not happened. */
   moments(written: readonly Beat[]): (SimTime | null)[] {
     return written.map(({ id, on }) =>
       'at' in on ? on.at : (this.seen.find((each) => each.id === id)?.at ?? null),
     );
   }
 
-  /** The captions whose event has happened, in that order. */
+  /** The captions whose event has happened, in the order of those events. */
   happened(written: readonly Beat[]): { readonly at: SimTime; readonly beat: Beat }[] {
     return this.seen.flatMap(({ id, at }) => cuedBy(id, written).map((beat) => ({ at, beat })));
   }

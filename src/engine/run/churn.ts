@@ -8,28 +8,28 @@ import { storeProcess } from '../servers/stores.ts';
 import { askPd } from '../actions/orders.ts';
 import { pdLeader, pdOf } from '../servers/pd.ts';
 
-/** Splits stop here: the matrix is about boundaries that move, not about thousands of Regions. */
+/** Churn stops splitting at this many Regions: it is meant to move boundaries, not to create thousands of Regions. */
 const REGIONS_MAX = 64;
-/** Merges stop here: something must be left to merge and to split. */
+/** Churn stops merging at this many Regions, so that something is left to merge and to split. */
 const REGIONS_MIN = 2;
 
 /**
- * A Region is not merged so soon after it changed, as PD's split-merge-interval has it (an hour there). Few Regions that
- * change faster than their resolved ts advances would starve the captures: each change ends their subscription, and
- * each new one scans from the same old timestamp.
+ * A Region is not merged within this time after it changed, like PD's split-merge-interval (an hour there). A few Regions that change
+ * faster than their resolved ts advances would starve the captures: each change ends their subscription, and each new subscription scans
+ * from the same old timestamp.
  */
 const SETTLED_AFTER_US = 1_000_000;
 
 /**
- * Repeats an operation on a rhythm as long as writes are in flight. Its targets are drawn from a stream of its
- * own; a Region that PD is working on is left alone, and so is everything while PD is down.
+ * Repeats a split, merge or leader transfer at a fixed interval while the workloads run. Its targets are drawn from a random stream of its
+ * own. It skips a Region that PD is working on, and does nothing while PD is down.
  */
 export class Churn {
   readonly spec: ChurnSpec;
   nextAt: SimTime;
   private readonly rng: Rng;
   private done = 0;
-  /** Version of each Region and when it was first seen here; what was there at the first beat is settled. */
+  /** Each Region's version, and when that version was first seen. The Regions of the first tick count as settled. */
   private versions: ReadonlyMap<RegionId, { readonly version: number; readonly since: SimTime }> | null =
     null;
 
@@ -39,7 +39,7 @@ export class Churn {
     this.nextAt = spec.count > 0 ? spec.startAtUs : Infinity;
   }
 
-  /** One beat of the rhythm; inside `world.external`. `over`: the workloads have finished. */
+  /** Orders one operation. Call inside `world.external`. `over` is true once the workloads have finished. */
   tick(world: World, over: boolean): void {
     if (over) {
       this.nextAt = Infinity;
@@ -78,7 +78,7 @@ export class Churn {
     const before = this.versions;
     const versions = new Map<RegionId, { readonly version: number; readonly since: SimTime }>();
     const settled = new Set<RegionId>();
-    // At the first look, every Region counts as settled.
+    // At the first tick, every Region counts as settled.
     const changedAt = before === null ? now - SETTLED_AFTER_US : now;
     for (const { region } of regions) {
       const known = before?.get(region.id);
@@ -137,7 +137,7 @@ export class Churn {
     return true;
   }
 
-  /** One of them; draws whether or not there is anything to pick. */
+  /** Picks a random element; null if there is none. Draws a number even then. */
   private pick<T>(all: readonly T[]): T | null {
     const draw = this.rng.below(Math.max(1, all.length));
     return all[draw] ?? null;

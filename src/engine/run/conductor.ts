@@ -29,26 +29,26 @@ import type { RollingRestart } from '../actions/rolling-restart.ts';
 import { roll } from '../actions/rolling-restart.ts';
 import type { Progress } from './progress.ts';
 
-/** A changefeed that is created during the run. */
+/** A changefeed of the document that is yet to be created during the run. */
 interface Awaited {
   readonly spec: ChangefeedSpec;
-  /** Infinity while the moment it counts from has not come. */
+  /** When the changefeed is due; Infinity until the event that its `atUs` counts from has happened. */
   readonly dueAt: SimTime;
 }
 
 /**
- * What the document wants to happen, and when: changefeeds, churn, a rolling restart, a failover, open orders, commands, in this order at one moment. It acts
- * from outside the world, after everything inside that is due at that moment.
+ * Carries out what the document schedules. At one moment the order is: changefeeds, churn, a rolling restart, a failover, open orders,
+ * commands. It acts from outside the world, after all queue items of that moment.
  */
 export class Conductor implements Standing {
-  /** Commands carried out or refused so far: a prefix of the document's. */
+  /** How many of the document's commands have been carried out or refused so far. */
   executed = 0;
   faults: readonly ActiveFault[] = [];
   refusals: readonly Refusal[] = [];
-  /** Commands that were carried out, and that a person would have been refused. */
+  /** The commands that were carried out, although a user would have been refused them. */
   discouraged: readonly Refusal[] = [];
   changefeeds: ReadonlySet<ChangefeedId>;
-  /** When each changefeed was asked for, also those that have been removed since. One that is not due yet is absent. */
+  /** When each changefeed was requested, including those removed since. A changefeed that is not due yet is absent. */
   askedAt: ReadonlyMap<ChangefeedId, SimTime>;
   generations: ReadonlyMap<ChangefeedId, number> = new Map();
   schema: Schema;
@@ -60,7 +60,7 @@ export class Conductor implements Standing {
   failover: Failover | null = null;
   demand: Standing['demand'] = null;
   isContinued = false;
-  /** A client that was stopped, or is new, has yet to be told that the run is continued. */
+  /** When to tell new or restarted clients that the run is continued; Infinity if none needs telling. */
   private loadsDueAt = Infinity;
   private awaited: readonly Awaited[];
   private churns: Churn[];
@@ -98,7 +98,7 @@ export class Conductor implements Standing {
     this.churns = scenario.churn.map((spec, i) => new Churn(spec, root.fork(`churn/${i}/${spec.do}`)));
   }
 
-  /** When something is due next, Infinity when nothing is. */
+  /** When the next scheduled action is due; Infinity if there is none. */
   nextAt(scenario: ScenarioDoc): SimTime {
     let next = scenario.commands[this.executed]?.at ?? Infinity;
     for (const { dueAt } of this.awaited) if (dueAt < next) next = dueAt;
@@ -108,7 +108,7 @@ export class Conductor implements Standing {
     return Math.min(next, this.orders.nextAt, this.loadsDueAt);
   }
 
-  /** Called with each record: true when it has made something due. */
+  /** Call with each record. Returns true if the record has made some scheduled action due. */
   follow(progress: Progress, record: TraceRecord): boolean {
     const { failover } = this;
     if (failover !== null) this.failover = followFailover(failover, record);
@@ -124,7 +124,7 @@ export class Conductor implements Standing {
     );
   }
 
-  /** True when a moment that a changefeed counts from has come just now. */
+  /** Schedules the changefeeds that wait for a workload's progress. Returns true if one was scheduled just now. */
   private followWorkloads(progress: Progress, now: SimTime): boolean {
     let found = false;
     for (const { spec, dueAt } of this.awaited)
@@ -144,12 +144,12 @@ export class Conductor implements Standing {
       : after === 'workload' && this.isPlanOver(progress);
   }
 
-  /** The load of a continued run never ends, so what waits for its end must not wait any longer. */
+  /** True once the workloads have ended, or the run is continued: its load then never ends, so nothing may wait for that end. */
   private isPlanOver(progress: Progress): boolean {
     return progress.workloadsFinished || this.isContinued;
   }
 
-  /** Does the one thing that is due first at `world.now`. */
+  /** Performs the first of the actions that are due at `world.now`. */
   performNext(scenario: ScenarioDoc, world: World, progress: Progress): void {
     const before = this.changefeeds;
     this.performDue(scenario, world, progress);
@@ -212,7 +212,7 @@ export class Conductor implements Standing {
   private create({ spec }: Awaited, { world, give }: Stage): void {
     this.noteAsked(spec.id, world.now);
     this.awaited = this.awaited.filter((entry) => entry.spec !== spec);
-    // It was removed before its time came.
+    // Skip a changefeed that was removed before it was due.
     if (this.generations.has(spec.id)) return;
     world.external(() => give(['begin', specOfChangefeed(spec, 'beginning')]));
   }
@@ -244,7 +244,7 @@ export class Conductor implements Standing {
   }
 }
 
-/** The command without its moment. */
+/** Returns the command without its time. */
 function actionOf(command: ScenarioCommand): Action {
   const { at: _at, ...action } = command;
   return action;

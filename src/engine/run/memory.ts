@@ -5,38 +5,41 @@ import { firstBank } from '../../scenario/workloads/traits.ts';
 import type { Message } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 
-/** Bytes of heap in Node, rounded up; `raftide bench memory` holds them against real runs. A browser needs less. */
+/** Estimated heap bytes per object in Node, rounded up; `raftide bench memory` compares them with real runs. A browser needs less. */
 const BYTES = {
   peer: 14_000,
   thread: 3_000,
-  /** A request of a transaction that reads every account. */
+  /** One request of a transaction that reads every account. */
   read: 1_500,
-  /** A version with what the checks keep of it; then its copy on each replica, and in each changefeed. */
+  /**
+   * One written version with the checks' data about it (`write`), and its copy on each replica (`replica`) and in each changefeed
+   * (`change`).
+   */
   write: 900,
   replica: 100,
   change: 400,
   subscription: 4_000,
-  /** An entry of etcd's log. */
+  /** One entry of etcd's log. */
   saved: 1_500,
-  /** A message, a timer or a piece of work that waits. */
+  /** One waiting message, timer or piece of work. */
   waiting: 600,
 };
-/** A value is there as it was given, and as it is stored. */
+/** How many copies of a value a run holds: as it was given, and as it is stored. */
 const VALUE_COPIES = 2;
-/** In a queue, a file or a database it is written out, before and after the change, and encoded. */
+/** How many copies of a value a queue, file or database sink holds: it is written out before and after the change, and encoded. */
 const SINK_COPIES = 5;
 const ITEMS_BETWEEN_LOOKS = 512;
 
 /**
- * What a run holds, counted from what it does: a worker cannot ask how much memory it has, and a run must stop at the same moment
- * wherever it is opened.
+ * Estimates a run's memory from its events. A worker cannot ask how much memory it uses, and a run must stop at the same moment wherever it
+ * is opened.
  */
 export class Memory {
-  /** When so many items are handled, what waits is counted again. */
+  /** The number of handled items at which the waiting items are counted again. */
   nextLook = 0;
   private kept = 0;
   private waiting = 0;
-  /** Upstream: each changefeed may come to hold them all. */
+  /** The number of upstream writes. Each changefeed may come to hold them all. */
   private writes = 0;
   private writtenBytes = 0;
   private subscriptions = 0;
@@ -48,7 +51,7 @@ export class Memory {
     for (const spec of scenario.workload) {
       let reads = spec.kind === 'bank' && spec.sumPercent > 0 ? spec.accounts : 0;
       if (spec.kind === 'reads') reads = spec.keys || (spec.accounts ?? firstBank(scenario)?.accounts ?? 0);
-      // A transfer holds its two rows, also while it waits or loses a conflict, which leaves no record of them.
+      // A transfer holds its two rows even while it waits or loses a conflict, which leaves no record of them.
       const rows = spec.kind === 'bank' ? 2 * heldOf(padded('', spec.noteBytes)) : 0;
       this.kept += spec.threads * (BYTES.thread + reads * BYTES.read + rows);
     }
@@ -91,7 +94,7 @@ export class Memory {
     }
   }
 
-  /** Counts what waits. `sinks`: the URI of each changefeed, '' for a second cluster. */
+  /** Estimates the memory of everything that waits. `sinks` has the URI of each changefeed, or '' for the downstream cluster. */
   look(world: World, sinks: readonly string[]): void {
     const waiting = world.countWaiting(partsOf);
     this.nextLook = world.handled + Math.max(ITEMS_BETWEEN_LOOKS, Math.ceil(waiting / 16));
@@ -111,7 +114,7 @@ export class Memory {
   }
 }
 
-/** One that stands for a longer one has two bytes to a letter. */
+/** The bytes of memory that a value takes. A placeholder for a longer value takes two bytes per character. */
 function heldOf(value: string | null): number {
   if (value === null) return 0;
   return sizeOf(value) === value.length ? value.length : 2 * value.length;

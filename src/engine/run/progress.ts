@@ -9,7 +9,7 @@ import { isEndless, readersOf } from '../../scenario/workloads/traits.ts';
 import { isBurst, keyOf } from '../../systems/client/index.ts';
 import { CLIENT, dealWorkloads } from '../servers/clients.ts';
 
-/** Enough for a small run to be read back whole, and little to carry in a large one. */
+/** The most written keys remembered: enough to read a small run back in full, and little overhead in a large one. */
 const KEYS_WRITTEN_MAX = 128;
 
 export interface Operations {
@@ -20,29 +20,29 @@ export interface Operations {
 }
 
 /**
- * How far the run is, read from the trace: which workloads have finished, which
- * changefeed has caught up, and what was done to Regions meanwhile.
+ * Tracks a run's progress from the trace: which workloads have finished, which changefeeds have caught up, and how many splits, merges and
+ * transfers there were.
  */
 export class Progress {
-  /** Workloads that end by themselves; null when one never does, so the run never drains. */
+  /** The ids of the workloads, if all of them end by themselves; null if one never ends, so that the run never drains. */
   private finite: readonly string[] | null;
-  /** Those with a process of their own, which do not begin anew with the first client. */
+  /** The ids of the reader workloads. Each has a process of its own, and so does not restart with the first client. */
   private readonly readers: readonly string[];
   private finished = new Map<string, Ts>();
   private changefeeds: ReadonlySet<ChangefeedId>;
   private checkpoints = new Map<ChangefeedId, Ts>();
-  /** The latest timestamp that every target must have: of any write that was proposed, whether or not its client heard of it. */
+  /** The latest timestamp that every target must have: that of any proposed write, whether or not its client got an answer. */
   newestWrite: Ts = TS_ZERO;
-  /** The latest timestamp that a client was told. */
+  /** The latest timestamp that was acknowledged to a client. */
   private newestAcked: Ts = TS_ZERO;
-  /** The first keys that clients have written upstream. Replaced, never changed. */
+  /** The first keys that clients have written upstream. The set is replaced, never mutated. */
   keysWritten: ReadonlySet<string> = new Set();
-  /** Answers to clients, and moves of a checkpoint that was behind. While this grows, a run is slow and does not hang. */
+  /** Counts answers to clients, and advances of a checkpoint that was behind. While it grows, the run may be slow but does not hang. */
   steps = 0;
   private writesOutstanding = 0;
   private jobsOutstanding = 0;
   private burstsOutstanding = 0;
-  /** Keys of the first round of puts without an answer; null when nobody waits for that. */
+  /** The keys of the first round of puts that have no answer yet; null if no changefeed waits for that round. */
   private firstRound: Set<string> | null;
 
   private splitVersions = new Map<RegionId, number>();
@@ -61,7 +61,7 @@ export class Progress {
     this.firstRound = waited ? new Set(dealWorkloads(scenario).flatMap(keysOfFirstRound)) : null;
   }
 
-  /** The checks hold a changefeed to its promises until it is really gone, so the run does not drain before. */
+  /** Keeps the run from draining until a changefeed is really removed, since the checks hold it to its guarantees until then. */
   expectRemoval(id: ChangefeedId): void {
     this.expectChangefeed(`removal/${id}`);
   }
@@ -70,17 +70,17 @@ export class Progress {
     return this.changefeeds.has(`removal/${id}`);
   }
 
-  /** Nothing more is owed by it. */
+  /** Stops waiting for a changefeed, which owes nothing more. */
   forgetChangefeed(id: ChangefeedId): void {
     this.changefeeds = new Set([...this.changefeeds].filter((each) => each !== id));
   }
 
-  /** A changefeed that was created by a command: the run drains only when it has caught up too. */
+  /** Registers a changefeed that a command created: the run drains only when it has caught up too. */
   expectChangefeed(id: ChangefeedId): void {
     this.changefeeds = new Set([...this.changefeeds, id]);
   }
 
-  /** A command has added a load that ends by itself. */
+  /** Registers a load that a command has added, and that ends by itself. */
   expectBurst(): void {
     this.burstsOutstanding++;
   }
@@ -92,12 +92,12 @@ export class Progress {
     } else this.finished.set(workload, ts);
   }
 
-  /** The load goes on for ever. */
+  /** Marks the load as endless, so that the run never drains. */
   makeEndless(): void {
     this.finite = null;
   }
 
-  /** True where the event may have brought the run to rest. */
+  /** Processes a trace event. Returns true if the event may have made the run idle. */
   observe(event: TraceEvent): boolean {
     switch (event.kind) {
       case 'client.invoked':
@@ -128,7 +128,7 @@ export class Progress {
         }
         return false;
       case 'recovery.reversed':
-        // The workloads go on in the second cluster.
+        // After a switchover the workloads continue in the downstream cluster.
         this.finished = new Map();
         return false;
       case 'ddl.submitted':
@@ -136,7 +136,7 @@ export class Progress {
         return false;
       case 'ddl.done':
         this.jobsOutstanding--;
-        // A checkpoint that equals it has not passed it.
+        // Add 1, because a checkpoint equal to the schema change's ts has not passed it.
         this.onAcked((event.ts + 1) as Ts);
         return true;
       case 'workload.finished':
@@ -152,7 +152,7 @@ export class Progress {
         this.advance(`stream/${event.stream}`, event.upToTs);
         return true;
       case 'changefeed.state-changed':
-        // What comes later is no concern of one that has reached its end.
+        // A changefeed that is removed or finished owes no later writes.
         if (event.state === 'removed') {
           this.checkpoints.delete(event.changefeed);
           this.forgetChangefeed(`removal/${event.changefeed}`);
@@ -174,14 +174,14 @@ export class Progress {
     return this.checkpoints.get(changefeed) ?? TS_ZERO;
   }
 
-  /** Above all that the workloads wrote; null while one of them runs. */
+  /** A timestamp above everything that the workloads wrote; null while one of them runs. */
   endOfWrites(scenario: ScenarioDoc): Ts | null {
     return this.finished.size < scenario.workload.length || this.burstsOutstanding > 0
       ? null
       : [...this.finished.values()].reduce(maxTs, this.newestAcked);
   }
 
-  /** No workload runs and no schema change is open. A run needs no workload for this. */
+  /** True if no workload runs and no schema change is open. Also true in a run without workloads. */
   get haveWritesEnded(): boolean {
     return (
       this.finite !== null &&
@@ -190,17 +190,17 @@ export class Progress {
     );
   }
 
-  /** Every changefeed and streaming cluster has passed the end of the writes. */
+  /** True if every changefeed and streaming cluster has passed the end of the writes. */
   get isDelivered(): boolean {
     return this.behind === undefined;
   }
 
-  /** The first that has not. */
+  /** The first changefeed or streaming cluster that has not passed the end of the writes. */
   get behind(): ChangefeedId | undefined {
     return [...this.changefeeds].find((id) => !this.hasCaughtUp(id));
   }
 
-  /** It has passed the end of the writes, or owes nothing more. */
+  /** True if the changefeed has passed the end of the writes, or owes nothing more. */
   hasCaughtUp(id: ChangefeedId): boolean {
     return (
       !this.changefeeds.has(id) ||
@@ -212,7 +212,7 @@ export class Progress {
     return this.finite !== null && this.finite.length > 0 && this.finished.size >= this.finite.length;
   }
 
-  /** Every key of every counter workload has its first answer. */
+  /** True once the first put of every key of every counter workload has ended. */
   get firstPutsDone(): boolean {
     return this.firstRound !== null && this.firstRound.size === 0;
   }
@@ -272,7 +272,7 @@ export class Progress {
   ): void {
     switch (event.kind) {
       case 'region.updated':
-        // Every peer tells of it; the first one counts.
+        // Every peer traces the split; only the first counts.
         if (event.reason !== 'split' || (this.splitVersions.get(event.region) ?? 0) >= event.version) return;
         this.splitVersions.set(event.region, event.version);
         this.count('splits');
@@ -298,7 +298,7 @@ export class Progress {
   }
 }
 
-/** Of one client, which numbers its threads from 0. */
+/** Returns the keys that one client's counter workloads put in their first round. Each client numbers its threads from 0. */
 function keysOfFirstRound(workloads: readonly WorkloadSpec[]): string[] {
   const keys: string[] = [];
   let firstThread = 0;

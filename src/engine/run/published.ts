@@ -3,10 +3,13 @@ import type { TraceEvent } from '../../model/trace.ts';
 import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
 import type { Ts } from '../../model/ts.ts';
 
-/** The highest resolved ts published for each Region's keys. A store forgets it when the subscription ends, but it stays true. */
+/** The highest resolved ts published for each Region's keys. A store forgets it when the subscription ends, but it remains valid. */
 export class Published {
   private readonly highest: Map<RegionId, Ts>;
-  /** Every replica reports a split or a merge, and only the first report counts. So these hold pending splits and finished merges. */
+  /**
+   * The parent of each pending split (`parents`), and the sources of finished merges (`merged`). Every replica reports a split or merge,
+   * and only the first report counts.
+   */
   private readonly parents: Map<RegionId, RegionId>;
   private readonly merged: Set<RegionId>;
 

@@ -9,9 +9,9 @@ import { whyNoPd } from '../actions/refusals.ts';
 import { pdOf } from '../servers/pd.ts';
 import { storeIds, storeProcess } from '../servers/stores.ts';
 
-/** Frozen: each step makes a new one. */
+/** The state of a rehearsal of an imported cluster's plan. Immutable: each step makes a new object. */
 export interface Rehearsal extends RehearsalProgress {
-  /** When PD last had a replica on its way, or a store was restarting. */
+  /** When PD was last moving a replica, or a store was restarting. */
   readonly busyAt: SimTime;
 }
 
@@ -33,7 +33,7 @@ const EFFECTS: Partial<Record<OperatorStatement[0], 'moved' | 'dropped'>> = {
   'operator.remove-extra-replica': 'dropped',
 };
 
-/** PD counts as idle after this long, and after the wait that its store limit can cause. */
+/** PD counts as idle after this long, plus the wait that its store limit can cause. */
 const IDLE_US = 1.5 * US_PER_S;
 
 export function followRehearsal(
@@ -61,7 +61,7 @@ export function followRehearsal(
   return { ...before, state: 'moving', [effect]: before[effect] + count, lastAt: at, busyAt: at };
 }
 
-/** Called with each sample. `isRolling`: a rolling restart is under way. */
+/** Decides whether a rehearsal is moving, stalled or done. Call at each sample. `isRolling` is true during a rolling restart. */
 export function judgeRehearsal(
   before: Rehearsal,
   world: World,
@@ -74,14 +74,14 @@ export function judgeRehearsal(
   if (isRolling || (hasPd && pd.operators().some(([kind]) => kind in EFFECTS)))
     return { ...before, state: 'moving', busyAt: now };
   if (now - before.busyAt < IDLE_US + (60 * US_PER_S) / lowestLimit(scenario)) return before;
-  // While a store is away, PD may only be waiting for it.
+  // While a store is down, PD may only be waiting for it, so the rehearsal is not done.
   const isWhole = storeIds(world).every(
     (id) =>
       world.process(storeProcess(id)).health === 'up' ||
       scenario.cluster.stores[id - 1]?.offline === true ||
       isKilledAtOnce(id, scenario),
   );
-  // A rolling restart is rehearsed without any repair.
+  // A rehearsed rolling restart is done even if PD has repairs left.
   const state = hasPd && isWhole && (rehearsesRestart(scenario) || !pd.hasWorkLeft(now)) ? 'done' : 'stalled';
   return state === before.state ? before : { ...before, state };
 }
@@ -99,7 +99,7 @@ function isKilledAtOnce(store: number, { commands }: ScenarioDoc): boolean {
   );
 }
 
-/** Without what changes with every sample. */
+/** Returns a rehearsal's progress without `busyAt`, which changes with every sample. */
 export function progressOf(rehearsal: Rehearsal | null): RehearsalProgress | null {
   if (rehearsal === null) return null;
   const { busyAt: _, ...progress } = rehearsal;

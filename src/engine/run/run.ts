@@ -15,15 +15,18 @@ import { SAMPLE_US } from './rates.ts';
 import { judgeRehearsal } from './rehearsal.ts';
 import type { Watch } from './watch.ts';
 
-/** Judges what a run does; not part of its state. */
+/** Observes and checks a run. It is not part of the run's state. */
 export interface Witness {
-  /** Called with each record in order; returns events to append after it. `complete`: with it, this changefeed's target has every write. */
+  /**
+   * Called with each record in order; returns events to append after it. `complete` names a changefeed whose target has every write as of
+   * this record.
+   */
   observe(record: TraceRecord, complete: ChangefeedId | null): readonly TraceEvent[];
-  /** Told after each sample. */
+  /** Called after each sample. */
   sample(run: Run): void;
-  /** Told when the run has ended. */
+  /** Called when the run has ended. */
   end?(run: Run): void;
-  /** How the checks stand at the run's place. */
+  /** Returns the check results at the run's current position. */
   standing(run: Run): Standing;
 }
 
@@ -37,8 +40,8 @@ export interface RunParts {
 }
 
 /**
- * A run at one moment: the world, what the document still wants from it, and those who watch it. `clone()` is a
- * keyframe. One thing happens at a time, in an order that no portioning can change:
+ * A run at one moment: the world, the document's remaining schedule, and the observers. `clone()` gives a keyframe. Events happen one at a
+ * time, in an order that does not depend on how `advance` is called:
  *
  *     items of the world at T ──▶ sample at T ──▶ changefeeds, churn, commands at T, each followed by its items
  */
@@ -48,17 +51,17 @@ export class Run {
   readonly watch: Watch;
   readonly conductor: Conductor;
   state: RunState = 'running';
-  /** Null: nobody judges. */
+  /** The observer that checks the run; null if no checks run. */
   witness: Witness | null = null;
-  /** Told of each record; not part of the state. */
+  /** Called with each trace record; not part of the state. */
   listener: ((record: TraceRecord) => void) | null = null;
-  /** Told after each sample; not part of the state. */
+  /** Called after each sample; not part of the state. */
   onSampled: (() => void) | null = null;
-  /** Told after each item, command and sample; not part of the state. */
+  /** Called after each item, command and sample; not part of the state. */
   onStep: (() => void) | null = null;
-  /** Told when a write begins or ends; not part of the state. */
+  /** Called when a write begins, is first retried, or ends; not part of the state. */
   onWrite: WriteListener | null = null;
-  /** Its caller will add commands, so it does not drain yet. Not part of the state. */
+  /** True if the caller will add commands, so that the run must not drain yet. Not part of the state. */
   expectsCommands = false;
   private halted = false;
   private nextSampleAt: SimTime = SAMPLE_US;
@@ -81,17 +84,17 @@ export class Run {
     };
   }
 
-  /** Moment of the newest sample, 0 before the first. */
+  /** The time of the newest sample; 0 before the first. */
   get sampledAt(): SimTime {
     return this.nextSampleAt - SAMPLE_US;
   }
 
-  /** When something happens next: an item, a command or the end. */
+  /** The time of the next queue item, scheduled action, or the run's end. */
   get nextAt(): SimTime {
     return Math.min(this.world.nextAt, this.conductor.nextAt(this.scenario), this.scenario.untilUs);
   }
 
-  /** Runs to `until` or the end, at most `itemsMax` items; returns how many. */
+  /** Runs to `until` or the run's end, handling at most `itemsMax` items. Returns how many it handled. */
   advance(until: SimTime, itemsMax: number): number {
     const { world, conductor } = this;
     const goal = Math.min(until, this.scenario.untilUs);
@@ -112,23 +115,23 @@ export class Run {
     return handled;
   }
 
-  /** Whoever listens has seen enough: `advance` returns behind the item at hand. */
+  /** Makes `advance` return after the current item. Listeners call this when they have seen enough. */
   halt(): void {
     this.halted = true;
     this.world.stopRequested = true;
   }
 
-  /** One item, or what is due before the next item. False when nothing is left. */
+  /** Handles one queue item, or whatever is due before the next item. Returns false if the run has ended. */
   step(): boolean {
     if (this.state !== 'running') return false;
     const at = this.nextAt;
-    // Only samples can lie between here and there.
+    // Only samples can lie between now and the next event.
     if (at > this.world.now) this.advance(at - 1, 0);
     this.advance(at, this.world.nextAt > at ? 0 : 1);
     return true;
   }
 
-  /** Carries out the first thing that the document wants now. */
+  /** Carries out the first action that the document schedules for now. */
   performNext(): void {
     const { conductor, watch } = this;
     conductor.performNext(this.scenario, this.world, watch.progress);
@@ -141,7 +144,7 @@ export class Run {
     return { world, watch, conductor, state, nextSampleAt };
   }
 
-  /** Goes on from these parts, which are its own ones changed. */
+  /** Continues from `parts`, which must be this run's own objects, changed in place. */
   become({ world, watch, conductor, state, nextSampleAt }: RunParts): void {
     assert(
       world === this.world && watch === this.watch && conductor === this.conductor,
@@ -155,7 +158,7 @@ export class Run {
     return isAtRest(this);
   }
 
-  /** A run of copies of these parts. */
+  /** Creates a run from copies of these parts. */
   static of(scenario: ScenarioDoc, { world, watch, conductor, state, nextSampleAt }: RunParts): Run {
     const run = new Run(scenario, world.clone(), watch.clone(), conductor.clone(scenario));
     run.state = state;
@@ -179,7 +182,7 @@ export class Run {
       )
         this.state = 'ended';
     }
-    // No record tells that the last command is done, or that a write which nobody waits for has been dropped.
+    // Also check for draining at samples: no record reveals that the last command is done, or that an abandoned write was dropped.
     if (this.drainsNow()) this.drain();
     if (conductor.demand !== null && this.state === 'running')
       conductor.demand = judgeDemand(conductor.demand, this);
@@ -217,7 +220,10 @@ export class Run {
     if (stopWhenDrained && continuedAt(commands) > untilUs) this.end('ended');
   }
 
-  /** Once the run has drained, every target has been compared. */
+  /**
+   * The changefeed whose target has every write as of this record, if any. Null once the run has drained, since every target has been
+   * compared by then.
+   */
   private completedBy({ event }: TraceRecord): ChangefeedId | null {
     if (event.kind !== 'changefeed.checkpoint' || this.watch.rest.drained) return null;
     return isTargetComplete(this, event.changefeed) ? event.changefeed : null;

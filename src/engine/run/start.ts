@@ -6,7 +6,7 @@ import { buildWorld } from '../servers/build.ts';
 import { Run } from './run.ts';
 import { Watch } from './watch.ts';
 
-/** The run of a document at time 0, its commands in order. Fails with one line when the cluster cannot be built. */
+/** Creates the run of a document at time 0, with its commands sorted. Fails with a one-line message if the cluster cannot be built. */
 export function startRun(scenario: ScenarioDoc, forPage: boolean, memoryBytes?: number): Result<Run> {
   const built = buildWorld(scenario);
   if (!built.ok) return built;

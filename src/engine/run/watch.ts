@@ -24,37 +24,36 @@ import { followRehearsal, type Rehearsal, REHEARSAL_START } from './rehearsal.ts
 
 const BLOCKED_KEPT = 16;
 
-/** µs; −1 while there is nothing to measure. */
+/** The resolved-ts lag and the checkpoint lag in µs; −1 while there is nothing to measure. */
 export interface Lags {
   readonly resolvedUs: number;
   readonly checkpointUs: number;
 }
 
 /**
- * What follows a run from outside and belongs to its moment: what the run needs to go on, and what a picture of the moment
- * shows. It is small, because every keyframe holds it and every replay follows the run with it; what judges and measures
- * the whole run is the `Analysis`.
+ * The observers that are part of a run's state: what the run needs to continue, and what a frame shows. It is kept small, because every
+ * keyframe stores it and every replay updates it. The checks and measurements of the whole run are in `Analysis`.
  */
 export class Watch {
   readonly progress: Progress;
   readonly patience: Patience;
   readonly service: ServiceMeter;
   readonly positions: Positions;
-  /** Empty unless the run is for the page. */
+  /** The highest resolved ts published for each Region. Empty unless the run is for the page. */
   readonly published: Published;
   rest: Rest;
   readonly beats: Beats;
   readonly rates: Rates;
   readonly memory: Memory;
-  /** Null in a document that rehearses no plan. */
+  /** The state of the rehearsal; null if the document rehearses no plan. */
   rehearsal: Rehearsal | null;
   private readonly scenario: ScenarioDoc;
   private readonly forPage: boolean;
-  /** Sink URIs of changefeeds that do not write to a TiKV cluster: those of the document, and what was changed since. */
+  /** The current sink URI of each changefeed, from the document and later changes; '' for a changefeed that names no sink. */
   readonly sinks: Map<ChangefeedId, string>;
-  /** The locks that clients ran into last, oldest first. Replaced, never changed. */
+  /** The locks that clients ran into last, oldest first. The list is replaced, never mutated. */
   blocked: readonly { readonly key: string; readonly lockTs: Ts }[] = [];
-  /** As last sampled. */
+  /** The lags at the last sample. */
   private sampled: Lags = { resolvedUs: -1, checkpointUs: -1 };
 
   constructor(
@@ -96,7 +95,7 @@ export class Watch {
     return new Watch(this.scenario, this.forPage, this.memory.budget, this);
   }
 
-  /** True where the record may have brought the run to rest. */
+  /** Processes a trace record. Returns true if the record may have made the run idle. */
   observe(record: TraceRecord): boolean {
     const { event } = record;
     const { kind } = event;
@@ -117,12 +116,12 @@ export class Watch {
     return this.progress.observe(event);
   }
 
-  /** Of the changefeed that is furthest behind, as last sampled. */
+  /** The lags of the changefeed that is furthest behind, as last sampled. */
   get lags(): Lags {
     return this.sampled;
   }
 
-  /** Called on a rhythm of simulated time. */
+  /** Samples rates, service and lags. Called every `SAMPLE_US` of simulated time. */
   sample(world: World): void {
     if (this.forPage) this.rates.sample(world);
     this.service.sample(world);
@@ -137,17 +136,17 @@ export class Watch {
   }
 }
 
-/** PD's clock. */
+/** The current time on the wall clock of PD's leader, in µs. */
 export function pdTimeUs(world: World): SimTime {
   return world.now + world.wallOffsetUs(world.process(pdLeader(world)));
 }
 
-/** PD hands out timestamps this far ahead of its clock when many are asked for at once; further only after the clock went back. */
+/** PD hands out timestamps up to this far ahead of its clock when many are requested at once; further only after the clock went back. */
 const TSO_AHEAD_US = 50 * US_PER_MS;
 
 /**
- * How far `ts` is behind PD's clock; −1 where nobody can tell: without a timestamp, at the beginning of time, or
- * while PD's clock is behind the timestamps that it has given.
+ * How far `ts` is behind PD's clock. Returns −1 if that is unknown: `ts` has no physical time yet, or PD's clock is behind the timestamps
+ * that it has issued.
  */
 export function lagUs(pdNowUs: number, ts: Ts): number {
   const ms = physicalMs(ts);

@@ -6,7 +6,10 @@ import { runsUpstream, withoutReaders } from '../../scenario/workloads/traits.ts
 import type { Builder } from './builder.ts';
 import { startReversedChangefeed, startSecondClient } from '../recovery/index.ts';
 
-/** What the second cluster has of its own in BDR mode. Only tables go back: a raw write has no place for a source id. */
+/**
+ * Adds the downstream cluster's own changefeed and client for BDR mode. Only tables are replicated back, since a raw write has no field for
+ * a source id.
+ */
 export function addSecondDirection(changefeed: ChangefeedId, { scenario, world }: Builder): void {
   startReversedChangefeed(
     { id: reversedId(changefeed), startKey: recordKey(ACCOUNTS.id, 0), bdrMode: true },

@@ -11,6 +11,6 @@ test('every kind of server stands in some story', () => {
     if (!world.ok) throw new Error(world.error);
     for (const { kind } of world.value.allProcesses()) missing.delete(kind);
   }
-  // An action starts this one.
+  // No document has a recovery tool at the start; an action starts it.
   expect([...missing]).toEqual(['recovery-tool']);
 });

@@ -29,9 +29,9 @@ import {
 import { addTargets } from './targets.ts';
 
 /**
- * The world of a scenario at time 0, processes in a fixed order: PD, stores, etcd, captures, clients, then the
- * downstream cluster's PD and stores, then what else changefeeds write to. Fails with one line when it cannot be built. New kinds of
- * servers come last: the order is in every fingerprint.
+ * Builds the world of a scenario at time 0, with its processes in a fixed order: PD, stores, etcd, captures, clients, the downstream
+ * cluster's PD and stores, then the changefeeds' other targets. Fails with a one-line message if it cannot be built. Add new kinds of
+ * server last, since the order affects every fingerprint.
  */
 export function buildWorld(scenario: ScenarioDoc): Result<World> {
   const problem = whyNotCluster(scenario);
@@ -100,7 +100,7 @@ interface ClusterPlan {
   readonly firstPeerId: number;
 }
 
-/** A TiKV cluster: its PD and its stores, with the Regions they begin with. */
+/** Adds a TiKV cluster: its PD and its stores, with their initial Regions. */
 function addCluster(
   builder: Builder,
   cluster: ClusterName,
@@ -109,7 +109,7 @@ function addCluster(
 ): void {
   const placed =
     plan.regions === undefined ? layOut({ stores, ...plan }) : explicitLayout(plan.splitKeys, plan.regions);
-  // Stores cannot report what people have told PD about them.
+  // Give PD this state directly, since stores cannot report what operators have configured in PD.
   const isGiven =
     plan.regions !== undefined ||
     plan.rules !== null ||

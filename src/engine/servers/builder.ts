@@ -6,13 +6,13 @@ import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import type { Actor } from '../../sim/actor.ts';
 import type { World } from '../../sim/world.ts';
 
-/** Wall clocks start this far off at most, µs: what NTP leaves inside a data centre. */
+/** The largest initial offset of a wall clock, in µs: what NTP leaves inside a data centre. */
 const CLOCK_OFFSET_MAX_US = 2_000;
 
-/** What the servers of a document are added to, and what they share. */
+/** Adds a document's servers to a world, and holds what they share. */
 export class Builder {
   readonly chance: Rng;
-  /** Values of all stores: replicas have the same ones. */
+  /** One pool for the values of all stores, since replicas hold the same values. */
   readonly strings = new StringPool();
 
   constructor(

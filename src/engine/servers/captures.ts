@@ -13,7 +13,7 @@ import type { Builder } from './builder.ts';
 import { etcdMembersOf, membersOf, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
 import { tablesOf } from './tables.ts';
 
-/** Created by the captures themselves when they start; the others are the conductor's business. */
+/** True if the captures create this changefeed themselves when they start. The engine creates the others when they are due. */
 export function fromTheStart(changefeed: ScenarioDoc['cluster']['changefeeds'][number]): boolean {
   return changefeed.atUs === 0 && changefeed.after === undefined;
 }
@@ -24,7 +24,7 @@ export function addCaptures(builder: Builder): void {
   cluster.captures.forEach(({ az: zone }, i) => addCapture(builder, i, zone, changefeeds));
 }
 
-/** It finds the changefeeds in etcd, and the owner finds it there. */
+/** Adds a capture to a running cluster. It finds the changefeeds in etcd, and the owner discovers it there. */
 export function joinCapture(zone: ZoneId, builder: Builder): void {
   addCapture(builder, captures(builder.world).length, zone, []);
 }
@@ -44,7 +44,7 @@ function addCapture(
   const process = captureProcess(index);
   const pdMembers = membersOf('upstream', scenario);
   const etcdMembers = etcdMembersOf(scenario);
-  // Each begins with another one, as clients of etcd spread over its members.
+  // Each capture starts with a different etcd member, as etcd's clients spread over its members.
   const turned = etcdMembers.map((_, n) => etcdMembers[(index + n) % etcdMembers.length] ?? '');
   const actor = new CaptureActor({
     ...{ process, zone, config: captureConfig(scenario), rules: scenario.rules, changefeeds },
@@ -57,7 +57,10 @@ function addCapture(
   builder.add(process, 'capture', 'upstream', zone, actor);
 }
 
-/** The capture clusters at work, the primary one first: that of the second cluster works beside it in BDR mode, and replaces it in a switchover. */
+/**
+ * Returns the active capture clusters, the primary one first. The downstream cluster's capture runs beside it in BDR mode, and replaces it
+ * in a switchover.
+ */
 export function captureClusters(world: World): Process[][] {
   const all = [...world.allProcesses()].filter((process) => process.kind === 'capture');
   const second = all.find(({ cluster }) => cluster === 'recovery');
@@ -67,7 +70,7 @@ export function captureClusters(world: World): Process[][] {
     : [[second]];
 }
 
-/** Those that run a changefeed; without one, those that read the primary cluster. */
+/** Returns the captures of the cluster that runs `changefeed`; by default, those that read the primary cluster. */
 export function captures(world: World, changefeed?: ChangefeedId): Process[] {
   const [primary = [], second = []] = captureClusters(world);
   return second.some((each) => captureActor(each).options.changefeeds[0]?.id === changefeed)
@@ -75,7 +78,7 @@ export function captures(world: World, changefeed?: ChangefeedId): Process[] {
     : primary;
 }
 
-/** A capture that can take an order, null when none can. */
+/** Returns a running capture that can take a request; null if there is none. */
 export function liveCapture(world: World, changefeed?: ChangefeedId): Process | null {
   return captures(world, changefeed).find((process) => process.health === 'up') ?? null;
 }
@@ -106,7 +109,7 @@ export function captureRows(world: World): CaptureRow[] {
     });
 }
 
-/** The captures that take themselves for the owner, the one that was elected last first. */
+/** Returns the captures that consider themselves the owner, the most recently elected first. */
 export function owners(world: World, changefeed?: ChangefeedId): Process[] {
   const revisionOf = (process: Process) => captureActor(process).ownerRevision;
   return captures(world, changefeed)
@@ -114,7 +117,7 @@ export function owners(world: World, changefeed?: ChangefeedId): Process[] {
     .sort((a, b) => revisionOf(b) - revisionOf(a));
 }
 
-/** The running capture that is the owner, if one is. */
+/** The running capture that is the owner; undefined if there is none. */
 export function cdcOwner(world: World, changefeed?: ChangefeedId): ProcessId | undefined {
   return owners(world, changefeed).find(({ health }) => health === 'up')?.id;
 }

@@ -5,7 +5,7 @@ import type { CaptureActor } from '../../systems/ticdc/index.ts';
 import type { ChangefeedSpec } from '../../systems/ticdc/msg.ts';
 import { captureActor, captures, owners } from './captures.ts';
 
-/** What etcd holds of the changefeed, as far as any capture has seen it; null before one has. */
+/** A changefeed's definition in etcd, as far as any capture has seen it; null until one has. */
 export function infoOfChangefeed(changefeed: ChangefeedId, world: World): ChangefeedSpec | null {
   return bestInformed(changefeed, world)?.changefeed(changefeed) ?? null;
 }
@@ -14,7 +14,7 @@ export function sinkOfChangefeed(changefeed: ChangefeedId, world: World): string
   return infoOfChangefeed(changefeed, world)?.sink ?? DEFAULT_SINK;
 }
 
-/** As etcd holds it, so also without an owner. '' before the first one. */
+/** A changefeed's state as etcd holds it, and so available without an owner; '' until it has a state. */
 export function stateOfChangefeed(changefeed: ChangefeedId, world: World): string {
   return statusOfChangefeed(changefeed, world)?.state ?? '';
 }

@@ -11,13 +11,13 @@ import type { Builder } from './builder.ts';
 import { membersOf, UPSTREAM_PD } from './members.ts';
 import { tablesOf } from './tables.ts';
 
-/** The first client takes what a person types. */
+/** The first client, which carries out the operations that a user types. */
 export const CLIENT: ProcessId = 'client-1';
 
-/** Far above what any run issues. */
+/** The size of each client's range of request ids, far above what any run issues. */
 export const REQUESTS_PER_CLIENT = 1_000_000_000;
 
-/** The workloads of each client, which are dealt out in turn. */
+/** Returns the workloads of each client, assigned round-robin. */
 export function dealWorkloads(scenario: ScenarioDoc): WorkloadSpec[][] {
   const { cluster } = scenario;
   const workload = withoutReaders(scenario);
@@ -41,7 +41,7 @@ export function addClients(builder: Builder): void {
       workloads,
       ...(othersPut ? { lockThreadOffset: threads } : {}),
     };
-    // Requests are told apart by their number, whoever sends them.
+    // Give each client its own range of request ids, since requests are identified by id alone.
     const actor = new ClientActor(options, 0, 1 + i * REQUESTS_PER_CLIENT);
     builder.add(process, 'client', 'upstream', cluster.clientAz, actor);
   }
@@ -60,7 +60,7 @@ export function clientActor(process: Process): ClientActor {
   throw new AssertionError(`${process.id} is no client`);
 }
 
-/** How long operations have waited that got no answer: latencies alone look best when the slowest never end. */
+/** How long the unanswered operations have waited. Latencies alone would look best when the slowest operations never end. */
 export function unansweredIn(world: World): Sketch {
   const waits = new Sketch();
   for (const process of world.allProcesses()) {

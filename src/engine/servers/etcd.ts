@@ -11,8 +11,8 @@ import { ETCD } from './members.ts';
 import { etcdInside, pdMembers } from './pd.ts';
 
 /**
- * The process of its own, where a document has one: captures keep their metadata in it, and so does a PD of several members. Else
- * etcd is inside PD.
+ * Adds etcd as a separate process, if the document has one; otherwise etcd is embedded in PD. Captures keep their metadata in etcd, and so
+ * does a PD of several members.
  */
 export function addEtcd(builder: Builder): void {
   const { captures, pd, etcd } = builder.scenario.cluster;
@@ -26,12 +26,12 @@ export function addEtcd(builder: Builder): void {
   );
 }
 
-/** Null in a cluster without etcd. */
+/** The etcd row of a frame; null in a cluster without etcd. */
 export function etcdRow(world: World): EtcdRow | null {
   return etcdOf(world)?.status(OWNER_PREFIX, world.now) ?? null;
 }
 
-/** Its leases, and the process whose clock counts them down: none while etcd is down or has no leader. */
+/** Returns etcd's leases, and the process whose clock counts them down, which is null while etcd is down or has no leader. */
 export function etcdLeases(world: World): {
   readonly leases: readonly Lease[];
   readonly counter: ProcessId | null;
@@ -50,7 +50,7 @@ function etcdOf(world: World): EtcdActor | EtcdMember | null {
   throw new AssertionError(`${ETCD} is no etcd`);
 }
 
-/** Its leader; without one, whoever has applied most. */
+/** Returns the leader of the etcd embedded in PD; without a leader, the member that has applied most. */
 function memberInPd(world: World): EtcdMember | null {
   let best: EtcdMember | null = null;
   for (const process of pdMembers(world)) {

@@ -6,7 +6,7 @@ import type { Known } from '../../systems/pd/index.ts';
 import type { PlacedRegion, StorePlace } from './layout.ts';
 import { storeProcess } from './stores.ts';
 
-/** The Regions of the upstream cluster where its document puts them. */
+/** Returns the upstream cluster's Regions on the stores that the document assigns them to. */
 export function explicitLayout(splitKeys: readonly string[], regions: readonly RegionSpec[]): PlacedRegion[] {
   const bounds = splitKeys.map(encodeRawKey);
   let peerId = 1;

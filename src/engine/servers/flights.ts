@@ -10,14 +10,14 @@ import type { Message as RaftMessage } from '../../raft/index.ts';
 import type { RaftBatch, RegionRaftMessage } from '../../systems/tikv/msg.ts';
 import { storeActor } from './stores.ts';
 
-/** More moving dots than this nobody can follow; the rest is counted. */
+/** The most messages in flight that a frame lists. More moving dots could not be followed; the rest are only counted. */
 const FLIGHTS_SHOWN_MAX = 400;
-/** Rows that one batch of raft messages becomes; the last one stands for the rest. A power of two. */
+/** The most rows that one Raft batch becomes; the last row represents the remaining messages. A power of two. */
 const ROWS_PER_BATCH = 4;
 
 /**
- * Messages in flight as the scene draws them. A raft batch becomes a few rows, one per Region; their ids are the
- * queue number plus a fraction, so that the whole part names the message.
+ * Returns the messages in flight as the page draws them. A Raft batch becomes a few rows, one per Region. A row's id is the queue number
+ * plus a fraction, so that its integer part identifies the message.
  */
 export function flightRows(world: World): { readonly flights: FlightRow[]; readonly flightsTotal: number } {
   const all = world.flights();
@@ -47,17 +47,17 @@ export function backlogRows(world: World): BacklogRow[] {
   return rows;
 }
 
-/** How a row says that its message is lost, or has to wait. */
+/** Returns the flags of a row that say that its message will be lost, or has to wait. */
 export function marksOf(prospect: Prospect): Pick<FlightRow, 'doomed' | 'waits'> {
   return { doomed: isLoss(prospect), ...(prospect === 'waits' && { waits: true }) };
 }
 
-/** The queue number that a flight's id or a `message:` reference stands for. */
+/** The queue number that a flight's id or a `message:` reference refers to. */
 export function flightSeq(id: number): number {
   return Math.floor(id);
 }
 
-/** A short word for what the message is; of a batch, for its first message. */
+/** A short label for a message; for a Raft batch, that of its first message. */
 export function labelOf(message: Message): string {
   if (message.kind === 'raft.batch') {
     const first = (message as RaftBatch).items[0];
@@ -68,7 +68,10 @@ export function labelOf(message: Message): string {
 
 type Family = FlightRow['family'];
 
-/** By the part of a message's kind before the point. A sink writes with the same requests as a client. */
+/**
+ * The family of each prefix of a message's kind, before the dot. `asked by` means that it depends on the caller, since a sink writes with
+ * the same requests as a client.
+ */
 const FAMILIES: ReadonlyMap<string, Family | 'asked by'> = new Map<string, Family | 'asked by'>([
   ...Object.values(SERVERS).flatMap(({ messages }) => Object.entries(messages)),
   ['raw', 'asked by'],
@@ -164,7 +167,7 @@ function raftShape(message: RaftMessage): FlightShape {
 
 const STREAMS: readonly string[] = ['cdc.events', 'cdc.resolved', 'etcd.watch-events'];
 
-/** Of a raft batch, the shape of its first message. */
+/** The shape in which a message is drawn; for a Raft batch, that of its first message. */
 export function shapeOf(message: Message): FlightShape {
   if (message.kind === 'raft.batch') {
     const first = (message as RaftBatch).items[0];
@@ -176,7 +179,7 @@ export function shapeOf(message: Message): FlightShape {
   return error === null || error === '' || error === undefined ? 'accepted' : 'rejected';
 }
 
-/** A raft batch reduced to its messages for `region`. Any other message, and a batch without such, stays as it is. */
+/** Reduces a Raft batch to its messages for `region`. Any other message, and a batch with none for that Region, is returned unchanged. */
 export function partFor(message: Message, region: number): Message {
   if (message.kind !== 'raft.batch') return message;
   const batch = message as RaftBatch;
@@ -184,7 +187,7 @@ export function partFor(message: Message, region: number): Message {
   return part.items.length === 0 ? message : part;
 }
 
-/** 0 when it is about none, or about several. */
+/** The Region that a message concerns; 0 if it concerns none, or several. */
 export function regionOf(message: Message): number {
   if (message.kind === 'raft.batch') {
     const { items } = message as RaftBatch;

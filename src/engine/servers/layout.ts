@@ -14,7 +14,7 @@ import { labelled } from '../../scenario/document/placement.ts';
 export interface PlacedRegion {
   readonly region: Region;
   readonly leaderStore: StoreId;
-  /** What it holds already, and who is behind; absent where it begins empty. */
+  /** The Region's initial data, and its peers that are behind; absent if it begins empty. */
   readonly given?: { readonly bytes: number; readonly keys: number; readonly pending: readonly PeerId[] };
 }
 
@@ -22,7 +22,7 @@ export interface StorePlace {
   readonly id: StoreId;
   readonly az: ZoneId;
   readonly labels?: Labels;
-  /** It holds a learner of every Region, and no voter. */
+  /** If true, the store holds a learner of every Region, and no voter. */
   readonly learners?: boolean;
   readonly rawResolvedTs?: RawResolvedTs;
   readonly disk?: DiskSpec;
@@ -34,19 +34,19 @@ export interface StorePlace {
 
 export interface LayoutSpec {
   readonly stores: readonly StorePlace[];
-  /** User keys, ascending: n keys make n + 1 Regions. */
+  /** The Regions' boundaries as user keys, ascending: n keys make n + 1 Regions. */
   readonly splitKeys: readonly string[];
   readonly replicas: number;
-  /** In place of `replicas`, spread over zones. */
+  /** Placement rules, which replace the default of `replicas` voters spread over zones. */
   readonly rules?: RuleList | null;
   readonly firstRegionId: RegionId;
   readonly firstPeerId: PeerId;
 }
 
 /**
- * The Regions a cluster starts with: first peers go round the stores (so leaders balance), the others to the
- * store with the fewest peers in a zone that the Region does not have yet, as long as there is one. Where there are
- * rules, those decide, and their bounds divide Regions too.
+ * Places the Regions that a cluster starts with. First peers are assigned round-robin, so that leaders are balanced. Each other peer goes
+ * to the store with the fewest peers, in a zone that the Region does not have yet if possible. If there are placement rules, they decide
+ * instead, and their bounds also divide Regions.
  */
 export function layOut(spec: LayoutSpec): PlacedRegion[] {
   const { replicas, rules = null } = spec;
@@ -85,7 +85,7 @@ export function layOut(spec: LayoutSpec): PlacedRegion[] {
   return placed;
 }
 
-/** The store of a replica; the first of a Region leads. */
+/** The store chosen for a replica. The first one of a Region leads. */
 interface Chosen {
   readonly id: StoreId;
   readonly role?: 'voter' | 'learner';
@@ -96,7 +96,10 @@ function inTurn(stores: readonly StorePlace[], turn: number): StorePlace[] {
   return [...stores.slice(start), ...stores.slice(0, start)];
 }
 
-/** The emptiest stores that the rules allow. Of those that may lead, the one does that leads least; `led` counts it. */
+/**
+ * Chooses the emptiest stores that the rules allow. Of those that may lead, the one with the fewest leaders comes first, and is counted in
+ * `led`.
+ */
 function chooseByRules(
   rules: readonly PlacementRule[],
   stores: readonly StorePlace[],
@@ -139,5 +142,5 @@ function chooseStores(
   return chosen;
 }
 
-/** Outweighs any number of peers. */
+/** The penalty for a store in a zone that already has a replica. It outweighs any number of peers. */
 const ZONE_TAKEN = 1_000_000;

@@ -27,11 +27,11 @@ const S = 1_000_000;
 const PATH = `${env['PATH'] ?? ''}:/usr/sbin`;
 const options = { env: { ...env, PATH }, encoding: 'utf8' } as const;
 
-/** `.ci/run` installs it, and says by this variable that nothing may be skipped. */
+/** True if MariaDB is missing. `.ci/run` installs it, and sets `NEEDS_PROGRAMS` so that nothing is skipped. */
 const absent = spawnSync('mariadbd', ['--version'], options).error !== undefined;
 const skipped = absent && env['NEEDS_PROGRAMS'] === undefined;
 
-/** A database of its own: in a folder that is thrown away, reached through a socket there, without any port. */
+/** These tests start their own database in a temporary folder, and reach it through a socket there, without any port. */
 describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', () => {
   const folder = mkdtempSync(join(tmpdir(), 'raftide-sql-'));
   const socket = join(folder, 'socket');
@@ -43,7 +43,7 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
       input: sql,
     });
 
-  /** Every row, as the columns that the simulated server shows. */
+  /** Returns every row, with the columns that the simulated server shows. */
   const rowsOf = (): readonly string[] =>
     query('SELECT id, balance, note FROM bank.accounts ORDER BY id').stdout.split('\n').filter(Boolean);
 
@@ -53,7 +53,7 @@ describe.skipIf(skipped)('MariaDB (skipped without Debian’s mariadb-server)', 
       .filter(Boolean)
       .map((line) => line.split('\t'));
 
-  /** By name: the names of the columns, then the rows. */
+  /** Returns each table by name: its column names, then its rows. */
   const tablesThere = () =>
     Object.fromEntries(
       linesOf('SHOW TABLES FROM bank').map(([name]) => [

@@ -19,13 +19,13 @@ import type { Builder } from './builder.ts';
 import { ETCD, membersOf, pdProcesses, RECOVERY_PD, UPSTREAM_PD } from './members.ts';
 import { firstRecoveryRegion, storeProcess } from './stores.ts';
 
-/** Region ids that are left to the downstream cluster. */
+/** How many Region ids are reserved for the downstream cluster. */
 const RECOVERY_REGION_IDS = 50_000;
 
 /** Where PD's ids begin, and what it knows at the start. */
 export interface PdStart {
   readonly zones: readonly ZoneId[];
-  /** Null: the default rule, by zone. */
+  /** The placement rules; null for the default rule, which spreads replicas by zone. */
   readonly rules: RuleList | null;
   readonly firstRegionId: number;
   readonly firstPeerId: number;
@@ -42,7 +42,7 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
   const placed = start.rules === null ? own : withPlacement(own, builder.scenario.cluster, start.rules);
   const withReaders =
     cluster === 'upstream' && hasReaders(builder.scenario) ? { ...placed, readers: common.reads } : placed;
-  // Each new leader of PD skips a step of ids, so a dozen failovers reach those of the downstream cluster.
+  // Reserve the downstream cluster's Region ids. Each new PD leader skips a block of ids, so a dozen failovers would reach them.
   const from = firstRecoveryRegion(builder.scenario);
   const config: PdOptions['config'] =
     cluster === 'upstream' && builder.scenario.cluster.recovery !== null
@@ -63,14 +63,17 @@ export function addPd(builder: Builder, cluster: ClusterName, start: PdStart): v
   });
 }
 
-/** A changefeed that exists from the start got its safe point when it was created, however long the first owner takes to begin it. */
+/**
+ * The initial GC service safe points. A changefeed that exists from the start got its safe point when it was created, however long the
+ * first owner takes to start it.
+ */
 function firstServices({ cluster, rules }: ScenarioDoc): string[] {
   return cluster.changefeeds
     .filter(({ atUs, after }) => atUs === 0 && after === undefined && ruleOn(rules, R_GC_SAFEPOINT))
     .map(({ id }) => serviceOf('creating', id));
 }
 
-/** Rules would mean nothing without the checker that holds Regions to them. */
+/** Returns PD's config with the placement rules, and with the rule checker, without which they would have no effect. */
 function withPlacement(config: SystemConfig, cluster: ClusterSpec, first: RuleList): PdOptions['config'] {
   const { leaderAz: leaderZone } = cluster;
   const rules = cluster.placement?.rules === undefined ? undefined : first;
@@ -80,10 +83,10 @@ function withPlacement(config: SystemConfig, cluster: ClusterSpec, first: RuleLi
   return { store: config.store, pd: { ...config.pd, schedulers: [...schedulers] }, placement };
 }
 
-/** PD looks once a minute, which is twenty of etcd's election timeouts (pd: server/config/config.go). */
+/** PD checks its members' priorities once a minute, which is twenty of etcd's election timeouts (pd: server/config/config.go). */
 const ELECTIONS_PER_PRIORITY_CHECK = 20;
 
-/** Null for a member that outranks nobody. */
+/** Returns the PD members that this one outranks in leader priority, and how often it checks; null if it outranks none. */
 function preferenceOf(member: number, members: readonly ProcessId[], { cluster, config }: ScenarioDoc) {
   const { priorities = [] } = cluster.pd;
   const lesser = members.filter((_, i) => (priorities[i] ?? 0) < (priorities[member] ?? 0));
@@ -111,7 +114,7 @@ function etcdMember(
   });
 }
 
-/** The upstream PD's leader; where nobody leads, its first member. */
+/** The upstream PD's leader, or its first member if there is no leader. */
 export function pdLeader(world: World): ProcessId {
   return leaderOf(world, 'serving') ?? leaderOf(world, 'leading') ?? UPSTREAM_PD;
 }
@@ -133,7 +136,7 @@ export function regionAt(key: string, cluster: ClusterName, world: World): Regio
   return pdOf(world, cluster === 'upstream' ? pdLeader(world) : RECOVERY_PD).state.regionByKey(key);
 }
 
-/** The etcd inside a member of PD; null where etcd is a process of its own. */
+/** The etcd member embedded in a PD member; null if etcd is a separate process. */
 export function etcdInside(world: World, process: ProcessId): EtcdMember | null {
   const { actor } = world.process(process);
   return actor instanceof PdServer ? actor.etcd : null;
@@ -162,7 +165,10 @@ export function pdRows(world: World): PdRow[] {
     });
 }
 
-/** A paused leader may still believe in itself: one that runs, and was elected last, comes first. */
+/**
+ * Returns the PD member that was elected last among those that consider themselves leader, as a paused one still may. At a tie, a running
+ * member wins.
+ */
 function leaderOf(world: World, what: 'serving' | 'leading'): ProcessId | null {
   let best: { readonly id: ProcessId; readonly rank: number } | null = null;
   for (const id of pdMembers(world)) {
@@ -175,7 +181,7 @@ function leaderOf(world: World, what: 'serving' | 'leading'): ProcessId | null {
   return best === null ? null : best.id;
 }
 
-/** An unsafe recovery has made this store Tombstone. A real one would be turned away by PD at its start. */
+/** True if an unsafe recovery has made this store Tombstone. PD would reject a real one at its start. */
 export function isGivenUp(id: ProcessId, world: World): boolean {
   return pdOf(world).state.hasFailed(id);
 }

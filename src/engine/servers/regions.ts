@@ -7,7 +7,7 @@ import { StoreActor } from '../../systems/tikv/index.ts';
 import { pdOf } from './pd.ts';
 import { hasDisk, storeProcess } from './stores.ts';
 
-/** The upstream Regions as the stores have them, whatever PD has heard. */
+/** Returns the actor of each upstream store, and whether it is up. */
 
 export function upstreamStores(world: World) {
   return storesIn('upstream', world);
@@ -22,7 +22,10 @@ function storesIn(
   );
 }
 
-/** All but those left out, each as the replica with the newest epoch has it. */
+/**
+ * Returns a cluster's Regions as the stores have them, whatever PD has heard: each from the replica with the newest epoch. Skips those in
+ * `leftOut`.
+ */
 export function regionsOf(
   world: World,
   leftOut = new IdArray<true>(),
@@ -46,7 +49,7 @@ export function regionsOf(
   return regions;
 }
 
-/** Whether a Region still exists: a store that was away may hold one that has been merged into another. */
+/** Returns a test of whether a Region still exists. A store that was down may hold a Region that has been merged into another. */
 export function currentAmong(regions: ReadonlyMap<RegionId, Region>): (region: Region) => boolean {
   const table = new RegionTable<{ readonly region: Region }>();
   for (const region of [...regions.values()].sort((a, b) => (a.startKey < b.startKey ? -1 : 1)))

@@ -3,7 +3,10 @@ import type { World } from '../../sim/world.ts';
 import { isGivenUp, pdOf } from './pd.ts';
 import { hasDisk, isStore, storeActor, storeOf, storeProcess } from './stores.ts';
 
-/** Upstream Regions whose replicas do not all hold the same log and data right now; those on lost disks or stores do not count. */
+/**
+ * The upstream Regions whose replicas do not all hold the same log and data right now. Replicas on lost disks or abandoned stores do not
+ * count.
+ */
 export function unequalRegions(world: World): readonly RegionId[] {
   const unequal: RegionId[] = [];
   for (const { region } of pdOf(world).state.regions()) {
@@ -17,7 +20,7 @@ export function unequalRegions(world: World): readonly RegionId[] {
   return unequal;
 }
 
-/** How far the replicas of a Region have applied their logs, added up. */
+/** The sum of the applied indexes of a Region's replicas. */
 export function appliedInAll(region: RegionId, world: World): number {
   return [...world.allProcesses()]
     .filter(isStore)

@@ -14,14 +14,14 @@ import type { PlacedRegion, StorePlace } from './layout.ts';
 import { membersOf } from './members.ts';
 import { storesWithCities } from '../../scenario/document/cities.ts';
 
-/** Recovery stores start here: at most a hundred upstream stores exist (scenario limits). */
+/** The first store id of the downstream cluster. The scenario limits allow at most a hundred upstream stores. */
 const FIRST_RECOVERY_STORE: StoreId = 101;
 /** Downstream peer ids start far above upstream ones, so that they are easy to tell apart in a trace. */
 export const FIRST_RECOVERY_PEER: PeerId = 100_001;
 
 const MANY_REGIONS = 400;
 
-/** Recovery Regions start here; in a cluster that begins with many Regions, far above them. */
+/** The first Region id of the downstream cluster. If the upstream cluster begins with many Regions, it is far above their ids. */
 export function firstRecoveryRegion(scenario: ScenarioDoc): RegionId {
   return scenario.cluster.splitKeys.length < MANY_REGIONS ? 1_001 : 100_001;
 }
@@ -83,14 +83,14 @@ function processesOf(cluster: ClusterName, stores: readonly StorePlace[]): Reado
   return new Map(ids.map((id) => [id, storeProcess(id)]));
 }
 
-/** The stores of the upstream cluster, in the order in which they came. */
+/** The ids of the upstream stores, in the order in which they joined. */
 export function storeIds(world: World): StoreId[] {
   return Array.from({ length: LIMITS.stores }, (_, i) => i + 1).filter((id) =>
     world.hasProcess(storeProcess(id)),
   );
 }
 
-/** A new store joins the running upstream cluster; it has nothing yet. */
+/** Adds an empty store to the running upstream cluster, and returns its process id. */
 export function joinStore(
   place: Pick<StoreOptions, 'zone' | 'labels' | 'disk' | 'address'>,
   scenario: ScenarioDoc,
@@ -106,7 +106,7 @@ export function joinStore(
   return process;
 }
 
-/** What can start again: a store whose disk is lost cannot. */
+/** False for a store whose disk is lost, which cannot restart; true for any other process. */
 export function hasDisk(process: Process): boolean {
   return !isStore(process) || !storeActor(process).diskLost;
 }

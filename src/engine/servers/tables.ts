@@ -2,7 +2,7 @@ import { initialTables } from '../../model/catalogue.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 
-/** The option by which clients and captures know that schemas can change. */
+/** The `tables` option, from which clients and captures know that schemas can change; empty if the document has no tables. */
 export function tablesOf({ cluster: { tables } }: ScenarioDoc): { readonly tables?: readonly Table[] } {
   return tables === undefined ? {} : { tables: initialTables(tables) };
 }

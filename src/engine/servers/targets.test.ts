@@ -18,7 +18,7 @@ function drained(scenario: ScenarioDoc): Engine {
 }
 
 let consumed: Engine | undefined;
-/** One run for the tests that only read its end. */
+/** One shared run for the tests that only read its final state. */
 const consumer = () => (consumed ??= drained(storyOf('mq-consumer')));
 
 const targetOf = (engine: Engine) => must(engine.frame().targets[0], 'target');
@@ -152,7 +152,7 @@ test('a database that commits and cannot say so has the rows already: the change
   while (!committed) engine.step('event');
   const cut = { do: 'fault', id: 'cut', fault: 'cut-link', with: { from: writer, to: 'mysql-1' } } as const;
   expect(engine.act(cut)).toEqual({ ok: true, value: null });
-  // Beyond the keepalive, so that the answer is lost.
+  // Keep the cut for longer than the keepalive, so that the answer is lost.
   engine.advance(engine.at + 2 * S);
   engine.act({ do: 'heal', id: 'cut' });
   engine.advance(60 * S);

@@ -23,10 +23,10 @@ import type { Builder } from './builder.ts';
 
 const NONE: TargetComparison = { changefeed: '', keys: 0, equal: 0, missing: 0, stale: 0, extra: 0 };
 
-/** What the engine does for a kind of sink that has servers of its own. */
+/** How the engine adds and shows the servers of one kind of sink. */
 interface SinkServers<K extends SinkKind> {
   add(target: SinkOf<K>, builder: Builder, tables: readonly Table[]): void;
-  /** The part of its row in the frame that depends on the kind. */
+  /** Returns the fields of the target's frame row that depend on the kind of sink. */
   row(target: SinkOf<K>, process: Process, run: Run): Pick<TargetRow, 'parts'> & Partial<TargetRow>;
 }
 
@@ -36,7 +36,7 @@ const SINK_SERVERS: { readonly [K in SinkKind]: SinkServers<K> | null } = {
   kafka: {
     add({ server, topic, protocol, extension }, builder) {
       addOnce(server, 'broker', new BrokerActor(), builder);
-      // Without the extension a consumer could not tell which of two messages is newer.
+      // Without the TiDB extension, a consumer could not tell which of two messages is newer.
       if (protocol === 'canal-json' && extension)
         addOnce(`consumer-${topic}`, 'consumer', new ConsumerActor(server, topic), builder);
     },
@@ -64,7 +64,7 @@ function serversOf<K extends SinkKind>(kind: K): SinkServers<K> | null {
   return SINK_SERVERS[kind];
 }
 
-/** The servers, besides TiKV clusters, that the changefeeds of a document write to. */
+/** Adds the servers that a document's changefeeds write to, other than TiKV clusters. */
 export function addTargets(builder: Builder): void {
   const { changefeeds, tables } = builder.scenario.cluster;
   for (const { sink, redo } of changefeeds) {
@@ -79,7 +79,7 @@ export function addTargets(builder: Builder): void {
   }
 }
 
-/** Does nothing where the server is there already, or where the sink needs none. A database begins with `tables`, empty. */
+/** Adds the server of a sink, unless it exists or the sink needs none. A new database starts with `tables`, all empty. */
 export function addTarget(
   sink: string,
   builder: Builder,
@@ -113,7 +113,7 @@ export function sqlServerActor(process: Process): SqlServerActor {
   throw new AssertionError(`${process.id} is no SQL database`);
 }
 
-/** One for each changefeed whose changes go to such a server. */
+/** Returns a frame row for each changefeed that writes to a queue, an object store or a database. */
 export function targetRows(run: Run, comparisons: readonly TargetComparison[]): TargetRow[] {
   const { world, watch } = run;
   return [...watch.sinks].flatMap(([changefeed, sink]): TargetRow[] => {
@@ -134,12 +134,12 @@ export function targetRows(run: Run, comparisons: readonly TargetComparison[]): 
   });
 }
 
-/** Folders of data as the tables that they are of: `{root}/{schema}/{table}/{version}/{date}`. */
+/** Lists an object store's data folders under the names of their tables. A folder is `{root}/{schema}/{table}/{version}/{date}`. */
 function tablesIn(store: ObjectStoreActor, root: string): readonly TargetPart[] {
   return store.parts(root).map((each) => ({ ...each, name: each.name.split('/').slice(-4, -2).join('.') }));
 }
 
-/** Money is only moved upstream, so the sum is the same there at every moment. */
+/** Returns the balances in a database, with their expected sum. Upstream, money is only moved, so the sum there is the same at every moment. */
 function balancesIn(server: SqlServerActor, { workload }: ScenarioDoc): TargetRow['balances'] {
   const [bank, other] = workload.filter((spec) => spec.kind === 'bank');
   const rows = server.rows(ACCOUNTS.name);

@@ -15,19 +15,19 @@ import { engineOf, storyOf } from '../testing.ts';
 import { isStore } from './stores.ts';
 
 const MS = 1_000;
-/** More than the stories have of jobs, and of rows in a table. */
+/** The row handles and job versions to read: more than any story has. */
 const HANDLES = Array.from({ length: 40 }, (_, i) => i);
 
-/** By name: the names of the columns, then the rows in the order of their keys. */
+/** Each table by name: its column names, then its rows in key order. */
 export type Tables = Record<string, readonly (readonly Cell[])[]>;
 
-/** What a reader of a cluster's stores finds as of `ts`, by the jobs that are there. Tests only. */
+/** Reads the tables from a cluster's stores as of `ts`, with the schemas of the DDL jobs stored there. Tests only. */
 export function tablesInStores(engine: Engine, cluster: ClusterName = 'upstream', ts = TS_MAX): Tables {
   if (!(engine instanceof EngineCore)) throw new Error('no engine of this thread');
   const stores = [...engine.runAtCursor.world.allProcesses()].filter(
     (each) => isStore(each) && each.cluster === cluster,
   );
-  // Tests get the engine from a bundle, which has classes of its own.
+  // Cast instead of using `instanceof`, because tests get the engine from a bundle with its own classes.
   const read = (key: string) =>
     stores
       .flatMap((store) => readAt((store.actor as StoreActor).engine, encodeRawKey(key), ts) ?? [])
@@ -46,7 +46,10 @@ export function tablesInStores(engine: Engine, cluster: ClusterName = 'upstream'
   );
 }
 
-/** Every kind of schema change into each of these sinks, while both captures crash in turn, until all has arrived. Tests only. */
+/**
+ * Replicates every kind of schema change into each of these sinks, while both captures crash in turn, until everything has arrived. Tests
+ * only.
+ */
 export function everyDdlWithCrashes(sinks: readonly string[]): Engine {
   const story = storyOf('ddl-every-kind');
   const changefeed = must(story.cluster.changefeeds[0], 'changefeed');

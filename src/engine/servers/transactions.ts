@@ -4,7 +4,10 @@ import type { World } from '../../sim/world.ts';
 import { clientActor, clientProcesses } from './clients.ts';
 import { isStore, storeActor } from './stores.ts';
 
-/** A stage can show no more, and an overloaded run has thousands. Named transactions are always listed. */
+/**
+ * The most unnamed transactions that a frame lists. The stage can show no more, and an overloaded run has thousands. Named transactions are
+ * always listed.
+ */
 const LISTED_MAX = 64;
 
 /** The upstream transactions, their locks on every replica, and who waits for whom. */

@@ -5,7 +5,7 @@ import type { ClusterSpec, ScenarioDoc } from '../../scenario/document/document.
 import { isGivenUp } from './pd.ts';
 import { hasDisk } from './stores.ts';
 
-/** Those of the document, and those that stores have joined since. */
+/** Returns the document's zones, and any new zones in which stores have been added since. */
 export function zonesOf({ cluster: { azs } }: ScenarioDoc, world: World): ClusterSpec['azs'] {
   let zones = azs;
   for (const { zone } of world.allProcesses())
@@ -17,7 +17,7 @@ export function zoneIds(scenario: ScenarioDoc, world: World): ZoneId[] {
   return zonesOf(scenario, world).map(({ id }) => id);
 }
 
-/** What a power cut in a zone stops: clients stand outside of zones. */
+/** The processes that a power cut in a zone stops. Clients are not affected. */
 export function processesToKill(zone: ZoneId, world: World): Process[] {
   return ofZone(zone, world).filter(({ health }) => health !== 'down');
 }
@@ -28,7 +28,7 @@ export function processesToRestart(zone: ZoneId, world: World): Process[] {
   );
 }
 
-/** `az:az-1` → `az-1`; null for a process. */
+/** Returns the zone of an endpoint, such as `az-1` for `az:az-1`; null if the endpoint is a process. */
 export function zoneOfEndpoint(endpoint: string): ZoneId | null {
   return endpoint.startsWith('az:') ? endpoint.slice(3) : null;
 }
@@ -37,7 +37,10 @@ function ofZone(zone: ZoneId, world: World): Process[] {
   return [...world.allProcesses()].filter((process) => process.zone === zone && process.kind !== 'client');
 }
 
-/** A disaster takes every upstream store and member of PD. It spares clients, and any other server that stands beside the downstream cluster. */
+/**
+ * True if a disaster destroys this process. It takes every upstream store and PD member, and spares clients and any other server in the
+ * downstream cluster's zone.
+ */
 export function endsWithUpstream({ cluster, kind, zone }: Process, scenario: ScenarioDoc): boolean {
   if (cluster !== 'upstream' || kind === 'client') return false;
   return kind === 'store' || kind === 'pd' || zone !== scenario.cluster.recovery?.az;

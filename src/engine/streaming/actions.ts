@@ -14,13 +14,13 @@ import { whyDown, whyNoProcess } from '../actions/refusals.ts';
 import { clustersOf } from './cluster.ts';
 import type { Cluster } from './cluster.ts';
 
-/** A message, or a change that needs none. */
+/** A message to a process, or a function that changes it directly. */
 type Effect = Parameters<typeof sized>[0] | (() => void);
 
-/** What is done to one process, or why it cannot be. */
+/** What an action does to one process, or why it cannot. */
 type Order = Result<readonly [ProcessId, Effect], RefusalStatement>;
 
-/** It is carried out everywhere or nowhere, so that clusters side by side stay comparable. */
+/** Builds a handler that acts on all the streaming clusters concerned or on none, so that clusters side by side stay comparable. */
 function handler<K extends ActionKind>(
   ordersOf: (action: ActionOf[K], at: Situation) => readonly Order[],
 ): Handler<K> {
@@ -39,7 +39,7 @@ function handler<K extends ActionKind>(
   };
 }
 
-/** A statement waits for its answer. The others take effect as they arrive. */
+/** Applies an effect to a process. An SQL statement is tracked until its answer; other messages take effect on arrival. */
 function send(process: ProcessId, body: Effect, { world, give }: Stage): void {
   if (typeof body === 'function') return body();
   const message = sized(body);

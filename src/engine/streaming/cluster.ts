@@ -19,7 +19,7 @@ import type { StoredView } from '../../systems/streaming/version.ts';
 import type { Builder } from '../servers/builder.ts';
 import { brokerActor } from '../servers/targets.ts';
 
-/** They stand beside the broker. Null, or one line that says why they cannot be built. */
+/** Adds the streaming clusters, each in its broker's zone. Returns null, or a one-line reason why they cannot be built. */
 export function addStreams(builder: Builder): string | null {
   const streams = resolveStreams(builder.scenario);
   if (!streams.ok) return streams.error;
@@ -57,7 +57,7 @@ export function clustersOf({ cluster }: ScenarioDoc, world: World): Cluster[] {
   return (cluster.streaming ?? []).map((spec) => new Cluster(spec, world));
 }
 
-/** A look into all processes of a cluster at one moment. */
+/** Access to all the processes of one streaming cluster at one moment. */
 export class Cluster {
   readonly meta: MetaState;
   readonly frontend: FrontendActor;
@@ -101,13 +101,13 @@ export class Cluster {
     return this.nodeOf(view).actors.get(this.meta.job(view).actor);
   }
 
-  /** The position in the changefeed that a query would see; TS_ZERO where it would see nothing. */
+  /** The changefeed timestamp up to which a query would see this view; TS_ZERO if it would see nothing. */
   visibleTs({ id }: StoredView): Ts {
     const visible = this.frontend.version?.views.find((view) => view.id === id);
     return visible !== undefined && isReadable(visible) ? upToTsOf(visible) : TS_ZERO;
   }
 
-  /** When the topic got the first watermark that covers a position. */
+  /** When the topic received the first watermark that covers `ts`. */
   stoodAt(ts: Ts): SimTime {
     const { broker, topic } = this.meta.env;
     return ts === TS_ZERO ? 0 : (brokerActor(this.world.process(broker)).coveredAt(topic, ts) ?? 0);

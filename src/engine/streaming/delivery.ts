@@ -11,27 +11,27 @@ import type { Cluster } from './cluster.ts';
 import { clustersOf } from './cluster.ts';
 import { heldBy, usualAgeUs } from './held.ts';
 
-/** What the outcome needs to know of a view. */
+/** What the outcome needs to know about a materialized view. */
 export interface ViewPosition {
   readonly id: string;
-  /** `cluster/view`. */
+  /** The view's full name, as `cluster/view`. */
   readonly path: string;
   readonly changefeed: ChangefeedId;
-  /** The changefeed still writes what the cluster reads, and where it reads it. */
+  /** True while the changefeed still writes to the topic that the cluster reads, in a format that it can read. */
   readonly canReadSource: boolean;
   readonly visibleTs: Ts;
-  /** Null while a query can read nothing. */
+  /** The age of what a query would see, in µs; null while a query can read nothing. */
   readonly ageUs: number | null;
-  /** The time from one checkpoint to the next. */
+  /** The time between two checkpoints of the view. */
   readonly stepUs: number;
   readonly isTruncated: boolean;
   readonly process: ProcessId;
   readonly servers: Readonly<Record<'meta' | 'frontend' | 'storage' | 'broker', ProcessId>>;
   readonly nodes: readonly ProcessId[];
   readonly expiries: Cluster['expiries'];
-  /** What it waits for inside its cluster, outermost first; empty while it is on time. */
+  /** Returns what the view waits for inside its cluster, outermost first; empty while it is on time. */
   readonly heldBy: () => readonly ViewHeld[];
-  /** Where the rows of its graph, and of the views that it reads, travel. */
+  /** Returns the links that carry the rows of the view's graph, and of the views that it reads. */
   readonly channels: () => readonly (readonly [from: ProcessId, to: ProcessId])[];
 }
 
@@ -90,7 +90,7 @@ function canRead({ meta: { env } }: Cluster, sink: string): boolean {
   );
 }
 
-/** Each streaming cluster with its views, which have their ids in the outcome. */
+/** Returns each streaming cluster with its views, which carry the ids that they have in the outcome. */
 export function streamOutlines(scenario: ScenarioDoc, world: World) {
   return clustersOf(scenario, world).map((cluster, _, all) => {
     const { id } = cluster.spec;

@@ -6,7 +6,7 @@ import type { Cluster } from './cluster.ts';
 
 const CELLS_MAX = 8;
 
-/** The epochs of a view's card: those that it and its neighbours have committed, those of the last query, and then the newest. */
+/** Chooses the epochs shown on a view's card: those that it and its peer views have committed, those of the last query, and then the newest. */
 export function epochCellsOf(view: StoredView, cluster: Cluster): EpochCell[] {
   const { meta, frontend } = cluster;
   const { views, params } = meta.version;
@@ -25,7 +25,7 @@ export function epochCellsOf(view: StoredView, cluster: Cluster): EpochCell[] {
   const shown = [...new Set([...pinned, ...all.toReversed()])].slice(0, CELLS_MAX).sort((a, b) => a - b);
   return shown.map((epoch, i) => {
     const before = shown[i - 1] ?? epoch;
-    // No view keeps every old epoch, so a long step is a gap too.
+    // No view keeps every old epoch, so a long interval between two epochs also counts as a gap.
     const isFar = (epoch - before) * US_PER_MS > 1.5 * params.barrierIntervalUs * params.checkpointFrequency;
     return {
       epoch,

@@ -7,13 +7,16 @@ import { storyOf } from '../testing.ts';
 import { Played } from './testing.ts';
 
 const { accounts, levels, total, alike, ledger, auditAccounts, auditRich } = VIEWS;
-/** Node 1 has views of both databases, node 2 only `levels`. */
+/** Six views: node 1 has views of both databases, and node 2 only `levels`. */
 const SIX = [accounts, levels, total, ledger, auditAccounts, { ...auditRich, node: 1 }];
 const CHAIN = 'accounts levels total';
 const BANK = `${CHAIN} ledger`;
 const ALL = `${BANK} audit.accounts audit.rich`;
 
-/** What fails, how (`$` is the cluster), the cause, and who restarts in the scopes global, database, connected and view. */
+/**
+ * Each case: what fails, the actions (`$` is the cluster), the cause, and which views restart in the scopes global, database, connected and
+ * view.
+ */
 const MATRIX: readonly (readonly [string, readonly string[], string, readonly string[]])[] = [
   ['an actor', ['failActor view=levels stream=$'], 'actor', [ALL, BANK, CHAIN, 'levels']],
   [
@@ -49,7 +52,7 @@ const MATRIX: readonly (readonly [string, readonly string[], string, readonly st
 ];
 
 describe.each([true, false])('with isolation %s', (isolation) => {
-  // Isolation makes no difference where everybody restarts anyway.
+  // Isolation makes no difference if all views restart anyway.
   const rows = MATRIX.filter(([, , , affected]) => isolation || affected[1] !== ALL);
   test.each(rows)('who restarts for %s', (_, actions, cause, affected) => {
     const run = Played.of(...SCOPES.map((scope) => stream(SIX, { id: scope, scope, isolation }))).to(2.5);
@@ -179,6 +182,6 @@ test('commits that take longer than the time between checkpoints need a change, 
     if (cured?.cause) ends.add(cured.cause.end);
   }
   expect([...ends]).toEqual(['step']);
-  // Of the 22 checkpoints of 22 s, meta can have committed 22 / 1.3.
+  // In 22 s there are 22 checkpoints, of which meta can have committed 22 / 1.3.
   expect(run.view('accounts').why).toMatch(/has [56] of its checkpoints queued/);
 });

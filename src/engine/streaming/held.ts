@@ -16,13 +16,13 @@ import {
 import type { StoredView } from '../../systems/streaming/version.ts';
 import type { Cluster } from './cluster.ts';
 
-/** A calm barrier is committed, and a calm changefeed sends its next watermark, within these. */
+/** In a healthy cluster, a barrier is committed within `BARRIER_US`, and a changefeed sends its next watermark within `WATERMARK_US`. */
 const BARRIER_US = US_PER_S;
 const WATERMARK_US = 1_500 * US_PER_MS;
 
 type Chain = readonly ViewHeld[];
 
-/** Why a view is late, from what it waits for down to the cause. Empty when it is not late. */
+/** Returns why a view is late, as a chain from what it waits for down to the cause; empty if it is not late. */
 export function heldBy(view: StoredView, cluster: Cluster): Chain {
   const { meta, world, spec } = cluster;
   const {
@@ -50,7 +50,7 @@ export function heldBy(view: StoredView, cluster: Cluster): Chain {
   return (cluster.ageUs(view) ?? world.now) > usualAgeUs(cluster) ? ofInput(view, cluster) : [];
 }
 
-/** The most that a view ages between two commits while nothing holds it. */
+/** The greatest age that a view reaches between two commits while nothing delays it. */
 export function usualAgeUs({ meta }: Cluster): number {
   const { barrierIntervalUs, checkpointFrequency } = meta.version.params;
   return barrierIntervalUs * checkpointFrequency + WATERMARK_US + BARRIER_US;
@@ -77,13 +77,13 @@ function ofStorage(view: StoredView, cluster: Cluster): Chain {
   return [['late.storage', cluster.processOf(view), storage], ...firstAway([storage], cluster)];
 }
 
-/** The first view on the way of the barrier that has not reported it. */
+/** Returns what holds a barrier, starting at the first view on its path that has not reported it. */
 function ofBarrier(view: StoredView, barrier: Pending, cluster: Cluster): Chain {
   const { meta, world } = cluster;
   const open = meta.sharesOf(barrier).filter(({ share }) => !share.collected);
   const holder = (open.find(({ share }) => share.stage === 'injecting') ?? holderAmong(open, cluster))?.view;
   if (holder === undefined) return ofCommit(view, cluster);
-  // It may be busy with later rows, but this barrier waits for the upload.
+  // The actor may be busy with later rows, but this barrier waits for the upload.
   const uploads =
     cluster.actorOf(holder)?.isUploading === true &&
     firstAway([cluster.processOf(holder)], cluster).length === 0;
@@ -93,7 +93,10 @@ function ofBarrier(view: StoredView, barrier: Pending, cluster: Cluster): Chain 
     : [['late.waits', holder.name, cluster.processOf(holder), world.now - barrier.injectedUs], ...cause];
 }
 
-/** A commit takes one checkpoint of a graph. The disk adds to `commitUs`, so meta also falls behind when that equals the interval. */
+/**
+ * Returns why meta has not committed a barrier. One commit takes one checkpoint of a graph. The disk adds to `commitUs`, so meta also falls
+ * behind when that equals the checkpoint interval.
+ */
 function ofCommit(view: StoredView, { meta, world, spec }: Cluster): Chain {
   const { barrierIntervalUs, checkpointFrequency } = meta.version.params;
   const intervalUs = barrierIntervalUs * checkpointFrequency;
@@ -103,7 +106,10 @@ function ofCommit(view: StoredView, { meta, world, spec }: Cluster): Chain {
   return [['late.commit-backlog', queued.length, spec.commitUs, intervalUs]];
 }
 
-/** A unary call answers for all actors of a node at once, so meta's list also has those that are done with the barrier. */
+/**
+ * Returns the view that holds a barrier. A unary RPC answers for all actors of a node at once, so meta's list `open` may include views that
+ * are done with the barrier.
+ */
 function holderAmong<T extends { readonly view: StoredView; readonly share: Pending }>(
   open: readonly T[],
   cluster: Cluster,
@@ -128,7 +134,7 @@ function ofActor(view: StoredView, cluster: Cluster): Chain {
   return actor?.state.storage.isBusy === true ? ofStorage(view, cluster) : [['late.network', process]];
 }
 
-/** A view that catches up has nothing left to do but to join its graph. */
+/** True if a view that is catching up has nothing left to do but join its graph. */
 function hasReadItsInput(view: StoredView, { meta, spec }: Cluster): boolean {
   return (
     view.snapshotRows === null &&
@@ -146,7 +152,7 @@ function ofUpstream(view: StoredView, cluster: Cluster): Chain {
   return [];
 }
 
-/** Its barriers pass, and bring nothing new. */
+/** Returns why a view is late whose barriers pass but bring no new data. */
 function ofInput(view: StoredView, cluster: Cluster): Chain {
   const { meta, world, spec } = cluster;
   if (cluster.visibleTs(view) < upToTsOf(view)) return [['late.network', frontendOf(spec.id)]];

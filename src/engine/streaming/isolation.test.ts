@@ -6,7 +6,7 @@ import { Played } from './testing.ts';
 
 const { accounts, levels, rich, auditAccounts } = VIEWS;
 
-/** `levels` is alone on node 2, and the database `audit` on node 3. */
+/** Plays a cluster in which `levels` is alone on node 2, and the database `audit` is on node 3. */
 function played(changes: Partial<StreamingSpec> = {}): Played {
   return Played.of(
     stream([accounts, levels, rich, auditAccounts], { nodeTimeoutUs: 4 * US_PER_S, ...changes }),
@@ -54,7 +54,7 @@ describe('a lost node', () => {
     expect(run.reports[0]?.restarts).toMatchObject([
       { cause: 'node', affected: ['accounts', 'levels', 'rich'] },
     ]);
-    // The check of isolation must know where the view is now.
+    // The isolation check must know which node the view has moved to.
     expect(nodesOf(run.do('kill process=mv-compute-3').wait(5))).toEqual([1, 2, 1, 2]);
   });
 

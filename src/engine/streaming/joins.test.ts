@@ -26,7 +26,7 @@ test('joins of many pairs work in small portions, and each counts every pair', (
     if (event.kind === 'stream.took' && event.view === 'j1') chunks.push(event.rows);
   };
   run.to(10);
-  // One side arrives whole and meets nothing. Each row of the other meets them all.
+  // One side of the join arrives whole and matches nothing. Each row of the other side then matches all its rows.
   const [, largest = Infinity] = chunks.toSorted((a, b) => b - a);
   expect(largest * accounts).toBeLessThanOrEqual(10_000);
   const { answer } = run.do(`sql text="${sql}"`).wait(0.1);

@@ -18,7 +18,7 @@ import type { Cluster } from './cluster.ts';
 const ACCOUNT = 0;
 const KEY = recordKey(ACCOUNTS.id, ACCOUNT);
 
-/** The balance of one account at each stop of its way, read where it is kept. Null without a table of the accounts. */
+/** The balance of one account at each stage from TiKV to the published view, read where it is stored. Null without a table of the accounts. */
 export function rowPathOf(cluster: Cluster): RowWay | null {
   const table = cluster.meta.version.views.find((view) => isTable(view) && view.plan.source === undefined);
   if (table === undefined) return null;

@@ -22,11 +22,14 @@ const RESTARTS_MAX = 500;
 class ViewStats {
   readonly age = new Sketch();
   readonly changefeedLag = new Sketch();
-  /** Rows that its actor has processed: in all, up to each barrier that is not committed, and up to the last commit. */
+  /**
+   * The rows that the view's actor has processed: in total (`taken`), up to each uncommitted barrier (`marks`), and up to the last commit
+   * (`saved`).
+   */
   taken = 0;
   marks: readonly { readonly epoch: Epoch; readonly taken: number }[] = [];
   saved = 0;
-  /** When it got each barrier that is not collected. */
+  /** When each barrier that is not yet collected was injected into the view. */
   readonly injectedAt = new Map<Epoch, SimTime>();
 }
 
@@ -34,7 +37,7 @@ class ClusterStats {
   readonly views = new Map<ViewName, ViewStats>();
   readonly restarts: StreamReport['restarts'][number][] = [];
   readonly barrierUs = new Sketch();
-  /** The most at any time. */
+  /** The largest size that the views' logs have had. */
   logKeptBytes = 0;
   rowsRepeated = 0;
   private readonly down = new Set<ViewName>();
@@ -57,7 +60,7 @@ class ClusterStats {
     for (const view of views) this.views.get(view)?.injectedAt.delete(epoch);
   }
 
-  /** Further attempts belong to the restart that is under way. */
+  /** Records a restart. Further attempts count as part of the restart that is under way. */
   private onRestarting(at: SimTime, { cause, views }: EventOf<'stream.restarting'>): void {
     if (views.some((view) => !this.down.has(view)) && this.restarts.length < RESTARTS_MAX)
       this.restarts.push({ cause, atMs: at / US_PER_MS, tookMs: null, affected: views, waiting: views });
@@ -91,7 +94,7 @@ class ClusterStats {
   }
 }
 
-/** The trace does not tell of a barrier that a DROP completes or a restart discards, so meta is asked. */
+/** Counts the uncollected barriers from meta's state, because the trace does not show a barrier that a DROP completes or a restart discards. */
 function openBarriersOf({ meta, spec, world }: Cluster): StreamReport['openBarriers'] {
   const open = [...meta.jobs.values()].flatMap(({ pending }) =>
     pending.filter(({ collected }) => !collected),
@@ -104,7 +107,7 @@ function openBarriersOf({ meta, spec, world }: Cluster): StreamReport['openBarri
   };
 }
 
-/** What is measured of the streaming clusters over a whole run. */
+/** Statistics of the streaming clusters over a whole run. */
 export class StreamStats {
   private readonly clusters: ReadonlyMap<string, ClusterStats>;
 

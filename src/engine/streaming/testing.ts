@@ -9,7 +9,7 @@ import { streamingStory } from '../../scenario/library/streaming-parts.ts';
 import type { Engine } from '../api.ts';
 import { engineOf, told } from '../testing.ts';
 
-/** A run with streaming clusters, driven as a person would. A violation or a refusal throws. Tests only. */
+/** A run with streaming clusters, driven as a user would drive it. A violation or a refusal throws. Tests only. */
 export class Played {
   readonly engine: Engine;
 
@@ -39,7 +39,7 @@ export class Played {
     return this;
   }
 
-  /** The answer a tenth of a second later. */
+  /** Runs a statement, and returns its answer a tenth of a second later. */
   sql(text: string): string {
     return this.do(`sql text="${text}"`).wait(0.1).answer;
   }
@@ -63,7 +63,7 @@ export class Played {
     return { ...row, ageS: (row.ageUs ?? Infinity) / US_PER_S, why: putChain(row.heldBy, english) };
   }
 
-  /** Views of any cluster that do not run, or are older than a calm one can be. */
+  /** The views of any cluster that are not running, or are older than a healthy view can be. */
   get late(): string[] {
     return this.engine
       .frame()

@@ -26,7 +26,7 @@ test('what is done to a store counts where that passes entries on', () => {
   expect(actionOnAgent({ do: 'labelStore', store: 3, zone: 'az-1' }, frame)).toBe('agent relabelled');
   const partition = { do: 'fault', id: 'f', fault: 'partition-az', with: { az: 'az-2' } } as const;
   expect(actionOnAgent(partition, frame)).toBe('agent cut off');
-  // Alone in its zone: it has nobody to pass anything on to.
+  // Store 5 is alone in its zone, so it has no replica to relay to.
   expect(actionOnAgent({ do: 'kill', process: 'store-5' }, frame)).toBeNull();
 });
 

@@ -2,10 +2,10 @@ import type { Action } from '../../model/command.ts';
 import type { Frame } from '../../model/frame.ts';
 import type { ReplicationReport } from '../../model/report.ts';
 
-/** Counts by name, in the order of the names. */
+/** Counts by name, with the names in a fixed order. */
 export type Tally = Readonly<Record<string, number>>;
 
-/** What can be done to a store while it passes entries on. */
+/** The faults that can hit a store while it relays entries. */
 const DONE: readonly string[] = [
   'agent killed',
   'agent paused',
@@ -13,14 +13,14 @@ const DONE: readonly string[] = [
   'agent with a slow disk',
   'agent relabelled',
 ];
-/** Why leaders then send entries themselves; reasons that have nothing to do with trouble are left out. */
+/** The reasons why a leader sends entries directly instead of through an agent, without those that involve no fault. */
 const FALLBACKS: readonly string[] = ['missed', 'no-agent', 'probing', 'zone-unknown', 'catching-up'];
-/** What agents do besides passing on at once what they got. */
+/** What agents do besides relaying entries immediately. */
 const AGENTS: readonly string[] = ['disk-read', 'late-read', 'snapshot', 'snapshot-refused'];
 
 /**
- * What happened to replicas that pass entries on, and where that led. Names that did not come up are there with 0: a sweep
- * proves nothing about them.
+ * Counts the faults that hit relaying replicas (agents), and their consequences. Cases that never occurred are listed with 0, since the
+ * sweep proves nothing about them.
  */
 export function agentTally(
   actions: readonly string[],
@@ -34,7 +34,7 @@ export function agentTally(
   return tally;
 }
 
-/** What `action` does to a store that is passing entries on right now; null when it hurts none. */
+/** Names what `action` does to a store that is relaying entries right now; null if it affects no such store. */
 export function actionOnAgent(action: Action, frame: Frame): string | null {
   const busy = new Set(frame.peers.filter(({ note }) => note === 'relaying').map(({ store }) => store));
   const agents = frame.stores.filter(({ id, cluster }) => cluster === 'upstream' && busy.has(id));

@@ -7,21 +7,21 @@ import { put } from '../../model/words/statement.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { createEngine } from '../engine.ts';
 
-/** Simulated time between two looks at what is violated: short against any story, long against the looking. */
+/** The simulated time between two checks for violations: short compared with any story, but long enough to cost little. */
 const LOOK_EVERY_US = 100_000;
 
-/** What is said in place of a check when a rule that is off breaks the simulator itself. */
+/** The id reported instead of a check's when turning a rule off breaks the simulator itself. */
 const BROKEN = 'assertion';
 
-/** What a run came to. */
+/** The result of a run that exhibits what happens without a rule. */
 export interface Shown {
-  /** Ids of the checks that it violated, each once, in the order of time. */
+  /** The ids of the violated checks, each once, in order of time. */
   readonly violated: readonly string[];
-  /** Its outcome in English, if that is `degraded`. */
+  /** The run's outcome in English if it is `degraded`; otherwise null. */
   readonly trouble: string | null;
 }
 
-/** The run ends soon after one of `wanted` is violated, else with the document. Fails when the cluster cannot be built. */
+/** Plays a scenario until soon after one of the checks `wanted` is violated, or else to its end. Fails if the cluster cannot be built. */
 export function exhibitRun(scenario: ScenarioDoc, wanted: readonly string[] = []): Result<Shown> {
   const built = createEngine(scenario, { history: false });
   if (!built.ok) return built;

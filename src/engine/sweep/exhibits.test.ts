@@ -6,14 +6,14 @@ import { setPaths } from '../../scenario/document/set.ts';
 import { exhibitRun } from '../index.ts';
 
 /**
- * Each protocol rule with a story, on the story's own seed: without the rule, one of the checks that guard it is violated.
+ * Tests each protocol rule that has a story, on the story's own seed: without the rule, one of the checks that guard it is violated.
  * `tests/stories/play.test.ts` plays the story with the rule. `npm run -s raftide -- exhibit` does it on 200 seeds.
  */
 const TIMEOUT_MS = 60_000;
 
 const exhibits = RULES.filter((rule) => rule.story !== '' && rule.guards.length > 0);
 
-/** Settings with which the real systems were once wrong, and what notices. */
+/** Settings with which the real systems once had bugs, and the checks that detect them. */
 const VARIANTS: readonly {
   readonly story: string;
   readonly set: readonly string[];
@@ -40,7 +40,7 @@ function storyOf(id: string): ScenarioDoc {
   return scenario;
 }
 
-/** The checks that a run violates, the whole of it or until one of `wanted`. */
+/** Returns the checks that a run violates, by its end or until one of `wanted` is violated. */
 function violated(scenario: ScenarioDoc, wanted: readonly string[] = []): readonly string[] {
   const found = exhibitRun(scenario, wanted);
   if (!found.ok) throw new Error(found.error);

@@ -1,7 +1,7 @@
 import type { Reached, SometimesId } from '../../model/sometimes.ts';
 import type { Engine } from '../api.ts';
 
-/** Where a run first reaches each "sometimes" mark; the map fills as it plays. `onEach` hears of the later times too. */
+/** Returns a map of where the run first reaches each coverage point, which fills as the run plays. `onEach` is also called for later hits. */
 export function firstMarksOf(
   engine: Engine,
   onEach?: (reached: Reached) => void,

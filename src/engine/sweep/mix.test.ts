@@ -6,7 +6,7 @@ import { engineOf, storyOf } from '../testing.ts';
 import { lightened, Mix } from './mix.ts';
 import { runTrial } from './trial.ts';
 
-/** One story of each subsystem. docs/internals/development.md has the command for many seeds. */
+/** One story for each subsystem. docs/internals/development.md has the command for many seeds. */
 const STORIES = [
   ...['first-light', 'store-replaced', 'fr-2-2-1', 'txn-bank', 'sql-sink', 'mq-consumer', 'storage-sink'],
   ...['dr-redo', 'both-directions', 'br-restore-then-follow', 'ckpt-whole-way'],
@@ -44,7 +44,7 @@ test('a mix can draw every kind of action, repeats actions, and gives several at
   );
 });
 
-/** What mixes have found, each made as small as possible: a story, its script, the seconds to play, and settings. */
+/** Failures that random mixes of actions have found, each shrunk to a story, its script, the seconds to play, and settings. */
 const FOUND: Readonly<Record<string, readonly [string, readonly string[], number, (readonly string[])?]>> = {
   'a changefeed for a part of a table carries that part of each transaction': [
     'txn-bank',

@@ -25,16 +25,19 @@ import { putRight } from './nemesis/healing.ts';
 import type { Troublemaker } from './nemesis/index.ts';
 import { streamTrouble } from './nemesis/streams.ts';
 
-/** In election timeouts, so that a mix fits the clocks of any story. */
+/** The durations of a mix are in election timeouts, so that they fit the timers of any story. */
 const MIX_ELECTIONS = 5;
 const HEALING_ELECTIONS = 12;
 const GAPS_PER_ELECTION = [1_000, 100, 10, 4, 2, 1];
-/** Of a hundred moves, so many repeat the last action, and so many come at the same instant as the one before. */
+/**
+ * The percentages of moves that repeat the last action (`TWICE_PERCENT`), and that come at the same instant as the one before
+ * (`AT_ONCE_PERCENT`).
+ */
 const TWICE_PERCENT = 15;
 const AT_ONCE_PERCENT = 40;
 const DRAWS_MAX = 12;
 
-/** Actions that depend on each other. A mix takes a few groups only: with all actions at once, no two would meet. */
+/** Groups of actions that depend on each other. A mix takes only a few groups: with all actions at once, no two would interact. */
 const GROUPS = [
   { ...REGION_ACTIONS, ...PD_ACTIONS },
   STORE_ACTIONS,
@@ -42,13 +45,13 @@ const GROUPS = [
   CHANGEFEED_ACTIONS,
   DISASTER_ACTIONS,
 ].map((group) => ACTION_KINDS.filter((kind) => kind in group));
-/** These are nothing that an operator can do. */
+/** The kinds of action that a real operator can take, which excludes those that only control the simulation. */
 const OPERATIONS = ACTION_KINDS.filter(
   (kind) => !['reroll', 'expectRecovery', 'continueRun', 'hotRegion'].includes(kind),
 );
 const SINGLE_KINDS = 8;
 
-/** After these little else can be done, so only one in so many draws of them counts. */
+/** Actions after which little else can be done, so only one in `FINAL_ONE_IN` draws of them counts. */
 const FINAL: readonly ActionKind[] = ['loseDisk', 'removeFailedStores', 'disaster', 'switchover'];
 const FINAL_ONE_IN = 4;
 
@@ -62,7 +65,7 @@ const SINKS = [
   's3://backup/prod?protocol=csv&flush-interval=2s',
 ];
 
-/** A mix is about actions, so a trickle of writes will do. */
+/** Reduces a workload to a trickle of writes, which is enough because a mix tests actions. */
 export function lightened(spec: WorkloadSpec): WorkloadSpec {
   return spec.kind === 'bank' || spec.kind === 'mixed'
     ? { ...spec, threads: Math.min(spec.threads, 2), thinkUs: Math.max(spec.thinkUs, 120 * US_PER_MS) }
@@ -70,14 +73,14 @@ export function lightened(spec: WorkloadSpec): WorkloadSpec {
 }
 
 /**
- * An operator who takes no care: any action with any parameters, in any order, twice, and several at one instant. Unlike the nemesis it does not
- * spare the cluster. What it does is refused, or harmless, or damage that the report blames on it.
+ * Plays a careless operator: any action with any parameters, in any order, repeated, or several at one instant. Unlike the nemesis, it does
+ * not spare the cluster. Each action must be refused, be harmless, or cause damage that the report attributes to it.
  */
 export class Mix implements Troublemaker {
   readonly untilUs: SimTime;
-  /** Those of the document, and one that it lacks. */
+  /** The reader ids to draw from: those of the document, and one that does not exist. */
   private readonly readers: readonly string[];
-  /** The run ends here at the latest. */
+  /** The latest time at which the run ends. */
   readonly healedByUs: SimTime;
   nextAt: SimTime;
   private readonly rng: Rng;
@@ -121,7 +124,7 @@ export class Mix implements Troublemaker {
     putRight(engine);
   }
 
-  /** Null where the drawn values make no action. */
+  /** Draws an action of this kind; null if the drawn values make no valid action. */
   draw(kind: ActionKind, frame: Frame): Action | null {
     const { rng, electionUs } = this;
     if (kind === 'fault') {
@@ -138,7 +141,7 @@ export class Mix implements Troublemaker {
     return parsed.ok ? parsed.value : null;
   }
 
-  /** What a person who looks at the run might type for a parameter. */
+  /** Returns the values that a user who looks at the run might type for a parameter. */
   private values(kind: ActionKind, name: string, param: Param, frame: Frame): readonly (string | number)[] {
     const stores = frame.stores.map(({ id }) => id);
     const moments = [0, 1, 2, 3].map((thirds) => `${1 + Math.floor((frame.at * thirds) / 2 / US_PER_MS)}ms`);

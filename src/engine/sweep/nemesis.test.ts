@@ -10,19 +10,19 @@ import { engineOf } from '../testing.ts';
 const MS = 1_000;
 const S = 1_000_000;
 const TROUBLE_UNTIL_US = 14 * S;
-/** Longer than the trouble: a run that has drained has ended, and nothing can be healed in it any more. */
+/** The writes outlast the faults, because a run that has drained has ended, and nothing can be healed in it any more. */
 const WRITES_UNTIL_US = TROUBLE_UNTIL_US + S;
-/** A trouble that stops the load for most of its time leaves that many keys at least. */
+/** The fewest keys that are compared, even if faults stop the load for most of the time. */
 const COMPARED_MIN = 20;
 
-/** More seeds by hand: `SEEDS=100 npx vitest run src/engine/sweep/nemesis.test.ts`. */
+/** To run more seeds: `SEEDS=100 npx vitest run src/engine/sweep/nemesis.test.ts`. */
 const SEEDS =
   env['SEEDS'] === undefined ? [1, 13, 26] : Array.from({ length: Number(env['SEEDS']) }, (_, i) => i + 1);
 
 /**
- * Everything is done to the system at random moments; then it is healed, and it must come to rest with both clusters
- * equal and no promise broken. Captures are not paused: a writer that wakes up after its lease has run out does harm
- * in the real system too (docs/protocols/capture-cluster.md#writers-without-a-lease), and that is a story of its own.
+ * The scenario of a test that injects every kind of fault at random moments and then heals them; the run must become idle with both
+ * clusters equal and no guarantee violated. Captures are not paused: a writer that wakes up after its lease has expired does harm in the
+ * real system too (docs/protocols/capture-cluster.md#writers-without-a-lease), and has a story of its own.
  */
 function scenarioOf(seed: number): ScenarioDoc {
   const scenario = libraryDoc('first-light');
@@ -97,7 +97,7 @@ describe('the whole system under trouble', () => {
     replayed.advance(60 * S);
     expect(replayed.fingerprint).toBe(engine.fingerprint);
     expect(replayed.refusals).toEqual([]);
-    // Every seek compares each record with the one noted the first time.
+    // Every seek compares the replayed records with those of the first pass.
     engine.seek(7 * S);
     engine.advance(60 * S);
     expect(engine.fingerprint).toBe(replayed.fingerprint);

@@ -7,19 +7,19 @@ import type { Engine } from '../api.ts';
 import { electionUsOf } from './nemesis/chance.ts';
 import type { Nemesis, Troublemaker } from './nemesis/index.ts';
 
-/** The course of a trial: trouble, healing, and the demand to recover. */
+/** The phases of a trial: faults, healing, and the demand to recover. */
 
-/** Short against any story, long against the looking. */
+/** The simulated time between two checks of a trial's state: short compared with any story, but long enough to cost little. */
 const LOOK_EVERY_US = 200 * US_PER_MS;
-/** A run takes only so many commands. In a long story trouble ends early, or nothing could be healed. */
+/** The number of commands reserved for healing. A run's commands are limited, so in a long story the faults end early. */
 const COMMANDS_FOR_HEALING = 100;
-/** How long trouble goes on in a run that has drained. Some stories allow twenty minutes and need a few seconds. */
+/** How long faults continue in a run that has become idle. Some stories allow twenty minutes but need a few seconds. */
 const IDLE_TROUBLE_US = 20 * US_PER_S;
 
 /** The longest wait for garbage collection before the last reads, in election timeouts. */
 const IDLE_ELECTIONS = 5;
 
-/** A mix may have destroyed a majority, so it only gets its time to come to rest. */
+/** Plays a mix of random actions. It may have destroyed a majority, so the run gets time to become idle, but no recovery is demanded. */
 export function playMix(engine: Engine, mix: Troublemaker): void {
   engine.expectCommands(true);
   trouble(engine, mix);
@@ -27,7 +27,7 @@ export function playMix(engine: Engine, mix: Troublemaker): void {
   wait(engine, mix, () => isEven(engine));
 }
 
-/** False when the run ended before it had its verdict. */
+/** Plays a run under the nemesis, heals it and demands recovery. Returns false if the run ended before it had a verdict. */
 export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
   const scriptEndsAt = endOfScript(engine.doc);
   engine.expectCommands(true);
@@ -36,7 +36,7 @@ export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
   // Regions are probed as late as possible, since one may get stuck while the others settle.
   const latestAt = engine.at + stuckAfterUs(engine.doc);
   wait(engine, nemesis, () => (engine.atRest && nemesis.ending.isOver) || engine.at >= latestAt);
-  // The run must not have been quiet at the moment of its last command, or it is computed again.
+  // Let time pass first: a run that was idle at the moment of its last command would have to be recomputed.
   engine.advance(engine.at + 1 + collectedAfterUs(engine.doc));
   const isDemanded = engine.act({ do: 'expectRecovery' }).ok;
   engine.expectCommands(false);
@@ -44,10 +44,13 @@ export function playNemesis(engine: Engine, nemesis: Nemesis): boolean {
   return isDemanded && !engine.owesRecovery && nemesis.ending.isOver && !nemesis.ending.hasFailed;
 }
 
-/** False when the run was not at rest by `untilUs`. It then goes on with the demand to recover, which tells a hang from a run that is only too short. */
+/**
+ * Plays a run until it is idle. Returns false if it is not by `untilUs`; it then continues with `expectRecovery`, which distinguishes a
+ * hang from a run that is merely too short.
+ */
 export function playToRest(engine: Engine, untilUs: SimTime): boolean {
   const { workload, commands } = engine.doc;
-  // A run is at rest between a disaster and the recovery that the script has for it.
+  // Play the whole script first: a run is idle between a disaster and its scripted recovery.
   if (workload.length === 0 || commands.some((command) => command.do === 'disaster'))
     engine.advance(endOfScript(engine.doc));
   while (!engine.ended && engine.at < untilUs) {
@@ -73,10 +76,10 @@ function endOfScript({ commands }: ScenarioDoc): SimTime {
   return commands.at(-1)?.at ?? 0;
 }
 
-/** What the story's own script breaks or pauses is put right too. */
+/** Heals the run and advances it until `isDone`. This also repairs what the story's own script breaks or pauses. */
 function wait(engine: Engine, healer: Troublemaker | null, isDone: () => boolean): void {
   while (!engine.ended) {
-    // Again and again: an order that had to wait may still pause a changefeed or create a slow view.
+    // Heal repeatedly, because an order that had to wait may still pause a changefeed or create a slow view.
     healer?.heal(engine);
     engine.advance(engine.at + LOOK_EVERY_US);
     if (isDone()) return;

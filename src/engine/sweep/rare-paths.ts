@@ -18,14 +18,14 @@ function path<K extends TraceKind>(
   return { name, kind, is: is as Path['is'] };
 }
 
-/** Those that a run of this document can take. */
+/** Returns the rare paths that a run of this document can take. */
 function pathsOf(scenario: ScenarioDoc): readonly Path[] {
   const { cluster } = scenario;
   const targets = cluster.changefeeds.flatMap(({ sink }) => {
     const target = sink === undefined ? null : parseSinkUri(sink);
     return (target?.ok === true ? serverOf(target.value)?.id : null) ?? [];
   });
-  // The sink that writes transactions to a second cluster retries without end.
+  // The sink that writes transactions to the downstream cluster retries forever.
   const neverGivesUp =
     cluster.recovery !== null &&
     cluster.changefeeds.every(({ sink }) => sink === undefined) &&
@@ -97,7 +97,10 @@ function recoveryPaths({ cluster: { changefeeds } }: ScenarioDoc): readonly Path
   ];
 }
 
-/** What the document's own commands are to reach: a recovery that never ends violates no check. */
+/**
+ * Returns the events that the document's own commands should lead to. They are counted because a recovery that never ends violates no
+ * check.
+ */
 function goalsOf({ commands }: ScenarioDoc): readonly Path[] {
   const has = (...kinds: readonly string[]): boolean =>
     commands.some((command) => kinds.includes(command.do));
@@ -111,7 +114,7 @@ function goalsOf({ commands }: ScenarioDoc): readonly Path[] {
   ];
 }
 
-/** Counts what trouble leads to. What never came up stands there with 0: a sweep proves nothing about it. */
+/** Counts the rare events that faults lead to. Events that never occurred are listed with 0, since the sweep proves nothing about them. */
 export class RarePaths {
   readonly tally: Record<string, number> = {};
   private readonly byKind = new Map<TraceKind, readonly Path[]>();

@@ -5,21 +5,21 @@ import type { RunPrint } from '../../scenario/link/run-print.ts';
 import type { Engine } from '../api.ts';
 import { createEngine } from '../engine.ts';
 
-/** The checks that `expectRecovery` needs. A trial that is judged by a few checks only is judged by these too. */
+/** The checks that `expectRecovery` needs. They also run in a trial that selects only a few checks. */
 const OF_RECOVERY: readonly string[] = ['not-drained', 'replicas-differ'];
 
 export function withRecoveryChecks(checks: readonly string[] | undefined): readonly string[] | undefined {
   return checks && [...new Set([...checks, ...OF_RECOVERY])];
 }
 
-/** Indexes of the commands that were not possible. */
+/** The indexes of the commands that were refused. */
 export function refusedIn({ refusals }: Engine): readonly number[] {
   return refusals.map(({ id }) => Number(id.slice(1)) - 1);
 }
 
 /**
- * The document of a run that has failed, with its print for a link. A command that trouble has made impossible changes nothing, and
- * `open` would take it for bad input, so it is left out. `scenario` has the commands that `played` had up to `at`.
+ * Returns the document of a failed run, with its fingerprint digits for a link. A command that faults made impossible changes nothing, and
+ * `open` would treat it as bad input, so it is left out. `scenario` has the commands that `played` had up to `at`.
  */
 export function replayable(
   scenario: ScenarioDoc,
@@ -29,7 +29,7 @@ export function replayable(
   const refused = refusedIn(played);
   if (refused.length === 0) return { scenario, print: played.print(at), events: 0 };
   const kept = { ...scenario, commands: scenario.commands.filter((_, i) => !refused.includes(i)) };
-  // A refusal leaves a record, so the print is another one.
+  // A refusal leaves a trace record, so the fingerprint must be computed again without it.
   const built = createEngine(kept, { history: false });
   if (!built.ok) throw new AssertionError(built.error);
   try {

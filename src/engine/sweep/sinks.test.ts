@@ -6,7 +6,7 @@ import { runTrial } from './trial.ts';
 const S = 1_000_000;
 const STORIES = ['sql-sink', 'mq-consumer', 'storage-sink', 'slow-sink-backpressure', 'many-changefeeds'];
 
-/** Stores, captures, Regions and what changefeeds write to fail at random; then everything heals. */
+/** Stores, captures, Regions and the changefeeds' targets fail at random; then everything is healed. */
 test.each(partOf(STORIES, 5))(
   '%s catches up with every target after trouble',
   (story) => {

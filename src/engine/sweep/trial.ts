@@ -27,63 +27,66 @@ import { RarePaths } from './rare-paths.ts';
 import { LIMITS } from '../../scenario/document/limits.ts';
 import type { Branch, Reached, SometimesId } from '../../model/sometimes.ts';
 
-/** How a trial failed: a check that was violated, work that never came to an end, or a bug of the simulator itself. */
+/** How a trial failed: a violated check, work that never ended, or a bug in the simulator itself. */
 export interface Failure {
-  /** Id of the check, `not-drained`, `replicas-differ` or `assertion`. */
+  /** The id of the violated check, such as `not-drained` or `replicas-differ`, or `assertion`. */
   readonly id: string;
   readonly words: string;
   readonly at: SimTime;
 }
 
-/** What became of one seed. */
+/** The result of playing one seed. */
 export interface Trial extends Pick<Report, 'damage' | 'notJudged'> {
   readonly seed: number;
   readonly failure: Failure | null;
   readonly result: RunResult;
-  /** With every command, load and setting that chance has drawn; replays the trial. Null when nothing failed, unless `keepScenario` asks for it. */
+  /**
+   * A document that replays the trial, with every command, load and setting that was drawn. Null if nothing failed, unless `keepScenario`
+   * is set.
+   */
   readonly scenario: ScenarioDoc | null;
-  /** For the link to the failure. */
+  /** The fingerprint digits for the link to the failure. */
   readonly print: RunPrint;
   readonly events: number;
   readonly commands: number;
   /** What the nemesis drew for this seed: its kinds of trouble first, then what it aimed at, the load and the settings. */
   readonly swarm: readonly string[];
-  /** How often each operation was carried out and each fault began: chance may never draw what a sweep is to prove. */
+  /** How often each operation was carried out and each fault began. Random draws may never produce what a sweep is meant to prove. */
   readonly actions: Readonly<Record<string, number>>;
-  /** Under the nemesis, where replicas pass entries on: what became of those; else empty. */
+  /** What happened to the replicas that relay entries (agents); empty without the nemesis or without follower replication. */
   readonly agents: Tally;
-  /** How often the nemesis led where a calm run never goes, and a recovery came to its end. */
+  /** How often each rare event occurred that a healthy run never has, and how often a recovery finished. */
   readonly paths: Tally;
-  /** The "sometimes" marks that it reached, and where it first did. */
+  /** The coverage points that the trial reached, and where it first did. */
   readonly marks: readonly Reached[];
-  /** It came to rest and recovered, or failed. Otherwise it ended too early for a verdict, or its recovery gave up. */
+  /** True if the run became idle and recovered, or failed. False if it ended too early for a verdict, or its recovery gave up. */
   readonly isJudged: boolean;
-  /** Commands that were not possible, as text. */
+  /** The refused commands, as text. */
   readonly refused: readonly string[];
   readonly fingerprint: string;
 }
 
 export interface TrialOptions {
-  /** Random faults and operations in the first half of the run; the second half is for healing and draining. */
+  /** Inject random faults and operations in the first half of the run; the second half is for healing and draining. */
   readonly nemesis: boolean;
-  /** The nemesis leaves the document's settings and load alone, except that the load ends with the trouble. */
+  /** The nemesis leaves the document's settings and load alone, except that the load ends when the faults do. */
   readonly asGiven?: boolean;
-  /** The nemesis leaves the script alone up to this moment, and strikes there first. */
+  /** The nemesis leaves the script alone up to this point, and strikes there first. */
   readonly branch?: Branch | undefined;
-  /** Marks that few trials reach: the nemesis strikes at them whenever they come. */
+  /** Coverage points that few trials reach, at which the nemesis strikes in addition to those it draws. */
   readonly rare?: readonly SometimesId[] | undefined;
-  /** Random actions of any kind take the place of the script. They may leave a cluster that never comes to rest. */
+  /** Replace the script with random actions of any kind. They may leave a cluster that never becomes idle. */
   readonly mix?: boolean;
-  /** Ids of the checks that judge; all when absent. */
+  /** The ids of the checks to run; all by default. */
   readonly checks?: readonly string[] | undefined;
-  /** `Trial.scenario` is there also when nothing failed. It then ends where the trial did. */
+  /** Return `Trial.scenario` even if nothing failed. It then ends where the trial did. */
   readonly keepScenario?: boolean;
 }
 
 /**
  * Runs `scenario` to its end, or to its first violation. With the nemesis it must also recover: every Region serves, every request ends,
- * every change arrives, and all replicas of a Region hold the same log and data. A document that stops when drained must come to rest.
- * After a disaster only the recovery has to end.
+ * every change arrives, and all replicas of a Region hold the same log and data. A document with `stopWhenDrained` must become idle. After
+ * a disaster only the recovery has to end.
  */
 export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Trial> {
   const nemesis = options.nemesis ? new Nemesis(given, options.asGiven, options.branch, options.rare) : null;
@@ -135,7 +138,7 @@ export function runTrial(given: ScenarioDoc, options: TrialOptions): Result<Tria
   });
 }
 
-/** `isCutShort`: it had to come to rest, which the engine may not know, and did not do so in time. */
+/** Returns a trial's result. `isCutShort` is true if the run had to become idle, which the engine may not know, and did not in time. */
 function resultOf(
   { outcome, notJudged }: Report,
   failure: Failure | null,
@@ -153,16 +156,16 @@ function resultOf(
 
 /** Healing may take this many times as long as the wait for a hang, so that a slow run gets its verdict too. */
 const HEALING_FACTOR = 4;
-/** A link goes on for so long after its failure, if the scenario itself is shorter. */
+/** A link's run continues for this long after its failure, if the scenario itself is shorter. */
 const AFTER_FAILURE_US = 2 * US_PER_S;
 
-/** The scenario as a trial plays it: it stops at a violation, and its load ends with the trouble. */
+/** Returns the scenario as a trial plays it: it stops at a violation, and its load ends when the faults do. */
 function scenarioToJudge(scenario: ScenarioDoc, mix: Mix | null, nemesis: Nemesis | null): ScenarioDoc {
-  // Healing may make the run longer, but not its script.
+  // Drop commands beyond the original end: healing may make the run longer, but not its script.
   const due = scenario.commands.filter(({ at }) => at <= scenario.untilUs);
-  // A continued load would never let the run come to rest after the nemesis.
+  // A continued load would never let the run become idle after the nemesis.
   const commands = nemesis === null ? due : due.filter((command) => !isContinuation(command));
-  // Replicas still have to hear what is committed, so it goes on when drained.
+  // Keep running after draining, because replicas still have to learn what is committed.
   const judged: ScenarioDoc = {
     ...scenario,
     stopOnViolation: true,
@@ -183,7 +186,7 @@ function scenarioToJudge(scenario: ScenarioDoc, mix: Mix | null, nemesis: Nemesi
   return { ...judged, untilUs: Math.max(scenario.untilUs, longer(healedAt)), workload };
 }
 
-/** It stays close to the scenario that was given, so that a library story keeps its short link. */
+/** Returns the document that replays a trial. It stays close to the given scenario, so that a library story keeps its short link. */
 function scenarioToReplay(
   scenario: ScenarioDoc,
   judged: ScenarioDoc,
@@ -203,14 +206,14 @@ function scenarioToReplay(
   return {
     ...scenario,
     workload: judged.workload,
-    // Whether a later command would be possible, nobody has seen.
+    // Drop the commands after the failure, since it is unknown whether they would be possible.
     commands: commands.filter(({ at }) => at <= engine.at),
     untilUs: Math.min(judged.untilUs, Math.max(scenario.untilUs, engine.at + AFTER_FAILURE_US)),
     stopWhenDrained: false,
   };
 }
 
-/** A bug of the simulator is a failure of the trial too. */
+/** Calls `play`, and turns a failed assertion of the simulator into a failure of the trial. */
 function catchingAssertions(engine: Engine, play: () => Failure | null): Failure | null {
   try {
     return play();
@@ -220,7 +223,7 @@ function catchingAssertions(engine: Engine, play: () => Failure | null): Failure
   }
 }
 
-/** Of the commands that were carried out. */
+/** Counts the commands that were carried out, by action or kind of fault. */
 export function actionCounts({ doc: { commands }, at, refusals }: Engine): Readonly<Record<string, number>> {
   const actions: Record<string, number> = {};
   for (const [i, command] of commands.entries()) {
@@ -231,7 +234,7 @@ export function actionCounts({ doc: { commands }, at, refusals }: Engine): Reado
   return actions;
 }
 
-/** A load without an end could never drain. */
+/** Makes a workload end by `endUs`, since a run with an endless load could never drain. */
 function endingBy(spec: WorkloadSpec, endUs: SimTime): WorkloadSpec {
   if (!('endAtUs' in spec) || (spec.endAtUs !== 0 && spec.endAtUs <= endUs)) return spec;
   return { ...spec, endAtUs: Math.max(endUs, spec.startAtUs) };

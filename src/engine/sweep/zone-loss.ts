@@ -6,14 +6,14 @@ import { aStoreDies } from '../../scenario/library/a-store-dies.ts';
 import { createEngine } from '../engine.ts';
 
 export interface ZoneLoss {
-  /** From the loss until the last write that had to wait, or failed, has ended. */
+  /** The time from the zone's loss until the last write that had to wait, or failed, has ended. */
   readonly writesMs: number;
-  /** Until the changefeed's lag stays within one and a half times its largest before. */
+  /** The time from the zone's loss until the changefeed's lag stays within 1.5 times its earlier maximum. */
   readonly lagMs: number;
   readonly ok: boolean;
 }
 
-/** The cluster of the first story loses one of its three zones for good; the seed says which. */
+/** Measures the first story's cluster after it permanently loses one of its three zones. The seed selects the zone. */
 export function loseZone(seed: number, config: SystemConfig): ZoneLoss {
   const electionUs = config.raft.electionTicks * config.raft.tickUs;
   const lostAt = electionUs + 5_000 * US_PER_MS;

@@ -9,7 +9,7 @@ import type { Activity } from './attempts.ts';
 const LOST: Failure = ['failure.connection-lost'];
 const NO_ROUTE: Failure = ['failure.no-route'];
 
-/** A write that spends its time in steps of 10 µs from 0 on. */
+/** Builds a write that spends its time in steps of 10 µs from 0 on. */
 function write() {
   const attempts = new Attempts();
   let now = 0;

@@ -5,7 +5,7 @@ import type { Bar, Obstacle, WaitKind, WaterfallRow } from '../../model/waterfal
 import type { Failure } from '../../model/words/clients.ts';
 import type { Found } from '../causes/finding.ts';
 
-/** What a write does from one item of the run to the next. */
+/** What a write is waiting for between two queue items of the run. */
 export interface Activity {
   readonly phase: TxnPhase | null;
   readonly wait: WaitKind;
@@ -19,7 +19,7 @@ interface Attempt {
   readonly stretches: (Activity & { readonly from: SimTime; to: SimTime })[];
 }
 
-/** Divides a write's time among its attempts, and folds those that ended alike into one row. */
+/** Divides a write's time among its attempts, and merges attempts that ended the same way into one row. */
 export class Attempts {
   private readonly all: Attempt[] = [];
 
@@ -33,13 +33,13 @@ export class Attempts {
     else stretches.push({ ...activity, from, to });
   }
 
-  /** An attempt that finds no store to ask fails without taking any time. */
+  /** Records that the current attempt failed. An attempt that finds no store to ask fails without taking any time. */
   fail(phase: TxnPhase | null, error: Failure): void {
     const last = this.all.at(-1);
     (last?.error === null && last.phase === phase ? last : this.begin(phase)).error = error;
   }
 
-  /** A transaction reports its error after it has rolled back, but the step before that has met it. */
+  /** Records a write's final error. A transaction reports it after rolling back, so it is attributed to the step before the rollback. */
   giveUp(phase: TxnPhase | null, error: Failure): void {
     const failed = this.all.findLast((each) => each.phase !== 'rollback' && each.phase !== 'cleanup');
     if (failed === undefined) this.fail(phase, error);
@@ -94,7 +94,7 @@ function longestObstacle(stretches: Attempt['stretches']): Obstacle | null {
   return totals.sort((a, b) => b.us - a.us)[0] ?? null;
 }
 
-/** In the order of their first members. */
+/** Groups items by key, in the order of each group's first member. */
 function groupsOf<T>(all: readonly T[], keyOf: (each: T) => string): [T, ...T[]][] {
   const groups = new Map<string, [T, ...T[]]>();
   for (const each of all) {

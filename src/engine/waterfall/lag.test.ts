@@ -7,7 +7,7 @@ import { lagRows } from './lag.ts';
 const DOWN = ['cause.down', 'a'] as const;
 const SCAN = ['cause.scan', 'b', 2] as const;
 
-/** The rows of a wait from 5 s to 10 s, each with its bars in ms. With the steps `CALM`, 1.5 s of it are usual. */
+/** Returns the rows of a wait from 5 s to 10 s, each with its bars in ms. With the steps `CALM`, 1.5 s of it is the normal lag. */
 function rowsOf(holds: readonly Held[], steps: readonly Step[] = CALM) {
   return lagRows(sampledLag(10_000, steps, ...holds).track, 10_000 * MS, 5_000 * MS).map(
     ({ cause, bars }) =>

@@ -8,7 +8,7 @@ import { SAMPLE_US } from '../run/rates.ts';
 
 type Piece = Omit<Hold, 'blocksSince' | 'blocksUntil'>;
 
-/** A healthy cluster does these all the time. */
+/** The causes that occur all the time in a healthy cluster. */
 export const ORDINARY: ReadonlySet<CauseStatement[0]> = new Set([
   'cause.catching-up',
   'cause.next-round',
@@ -18,21 +18,21 @@ export const ORDINARY: ReadonlySet<CauseStatement[0]> = new Set([
 ]);
 const UNEXPLAINED = { says: ['cause.unknown'], chain: [], isFailure: false } as const;
 
-/** The usual lag takes the pieces of the lowest rank first. */
+/** The order in which periods are attributed to the normal lag, lowest first. */
 function rank({ says }: Piece): number {
   if (says === UNEXPLAINED.says) return 0;
   return ORDINARY.has(says[0]) ? 1 : 2;
 }
 
 /**
- * A lag is the wait of the oldest change that has not arrived. This divides that wait into the usual lag, and what was in the way.
- * The usual lag takes the time in which nothing was, and then the earliest.
+ * Divides a lag, which is the wait of the oldest change that has not arrived, into the normal lag and the obstacles. The normal lag takes
+ * first the time without any obstacle, and then the earliest time.
  */
 export function lagRows(track: Track, to: SimTime, lagUs: number): LagRow[] {
   const pieces = piecesOf(track, to - lagUs, to);
   const idleUs = durationOf(pieces.filter((piece) => rank(piece) === 0));
   const usualUs = track.usualUs(to);
-  // Peaks vary, and a sample comes late. Neither deserves a row.
+  // Peaks vary, and a sample comes late. Neither small excess should get a row of its own.
   const isAboutUsual = idleUs < usualUs + 2 * SAMPLE_US && idleUs > (track.knowsUsual(to) ? usualUs : 0);
   let leftUs = isAboutUsual ? idleUs : usualUs;
   const usual: Stretch[] = [];
@@ -56,7 +56,7 @@ export function lagRows(track: Track, to: SimTime, lagUs: number): LagRow[] {
   ];
 }
 
-/** Covers a stretch without a gap. A cause lasts until the next one begins, if no sample lies between them. */
+/** Covers a time range with periods of causes, without gaps. A cause lasts until the next one begins, if no sample lies between them. */
 function piecesOf(track: Track, from: SimTime, to: SimTime): Piece[] {
   const pieces: Piece[] = [];
   const reach = (end: SimTime) => {

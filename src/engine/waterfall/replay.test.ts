@@ -9,7 +9,7 @@ import { WriteReplay } from './replay.ts';
 const AT = 300 * MS;
 const PUT = 'put key=a value=v';
 
-/** The replay of the first write from `AT` on. The lines of the script have their times in ms. */
+/** Replays the first write from `AT` on. The script's lines have their times in ms. */
 function replayOf(script: readonly (readonly [number, string])[], more: Partial<ScenarioDoc> = {}) {
   const commands = script.map(([ms, line]) => commandAt(ms * MS, line));
   const core = coreAt({ ...tinyScenario(NO_CHANGEFEED), commands, ...more }, S);

@@ -17,13 +17,13 @@ import { Attempts } from './attempts.ts';
 import type { Activity } from './attempts.ts';
 import { Waits } from './waits.ts';
 
-/** Finding an obstacle reads every Region, so within one wait it is repeated only once the write is older by this share. */
+/** Finding an obstacle reads every Region, so within one wait the search is repeated only once the write is older by this fraction. */
 const SAMPLE_SHARE = 0.01;
 const SAMPLE_MIN_US = 100;
 
 type Progress = { -readonly [K in keyof Omit<Waterfall, 'rows' | 'obstacle'>]: Waterfall[K] };
 
-/** Replays one write on a copy of the run, and notes between any two items what it waits for. */
+/** Replays one write on a copy of the run, and records what it waits for between any two queue items. */
 export class WriteReplay {
   private readonly run: Run;
   private readonly waits: Waits;
@@ -43,7 +43,7 @@ export class WriteReplay {
     this.run.listener = (record) => this.note(record);
   }
 
-  /** Runs at most `itemsMax` items; true once there is nothing more to find out up to `until`. */
+  /** Handles at most `itemsMax` items. Returns true once the write has ended or the replay has reached `until`. */
   advance(until: SimTime, itemsMax: number): boolean {
     const { run } = this;
     for (let i = 0; i < itemsMax; i++) {
@@ -60,7 +60,7 @@ export class WriteReplay {
     return false;
   }
 
-  /** Null if the run has no such write. */
+  /** The write's waterfall so far; null if the run has no such write. */
   get waterfall(): Waterfall | null {
     const { rows, obstacle } = this.attempts;
     return this.write && { ...this.write, rows, obstacle };
@@ -130,7 +130,7 @@ export class WriteReplay {
   private obstacleTo(client: ProcessId, awaited: readonly AwaitedReply[]): Found {
     const present = new Present(this.run);
     const found = ofProcess(client, present) ?? ofAwaited(client, awaited, present);
-    // The bars show these two, and they happen in a healthy cluster too.
+    // Backoffs and applying are not obstacles here: the bars show them, and they happen in a healthy cluster too.
     return found?.says[0] === 'cause.backoff' || found?.says[0] === 'cause.applying' ? null : found;
   }
 }

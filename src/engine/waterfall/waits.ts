@@ -15,7 +15,7 @@ interface Progress {
   readonly entry?: ProposedEntry | undefined;
 }
 
-/** Tells what a request waits for. Its client knows what it has sent, and the trace how far the stores have come with that. */
+/** Determines what a request waits for, from what its client has sent and from how far the trace shows the stores to have got. */
 export class Waits {
   private readonly progress = new Map<RegionId, Progress>();
 
@@ -35,7 +35,7 @@ export class Waits {
 
   kindOf(awaited: readonly AwaitedReply[]): WaitKind {
     const kinds = new Set(awaited.map((each) => this.kindOfOne(each)));
-    // A call without a route has no store either, but does not back off.
+    // A call that waits for its route from PD has no store either, but is not backing off.
     if (kinds.has('pd')) kinds.delete('backoff');
     return WAITS.find((kind) => kinds.has(kind)) ?? 'backoff';
   }

@@ -4,15 +4,15 @@ import type { ProcessId, RegionId } from '../../../model/ids.ts';
 import { storeProcess } from '../../../engine/servers/stores.ts';
 import { byWeight, oneOf } from './chance.ts';
 
-/** What a move is directed at. */
+/** The target of a nemesis move: a Region, a process, and a second process. */
 export interface Aim {
   readonly region: RegionId;
   readonly process: ProcessId;
-  /** Whom that process deals with: the other end of a link. */
+  /** A process that `process` talks to, used as the other end of a link. */
   readonly other: ProcessId;
 }
 
-/** What a move is drawn from. */
+/** The context from which the nemesis draws a move. */
 export interface Scene {
   readonly frame: Frame;
   readonly aim: Aim;
@@ -28,12 +28,12 @@ export function upstreamStores({ stores }: Frame): readonly StoreRow[] {
   return stores.filter(({ cluster }) => cluster === 'upstream');
 }
 
-/** Undefined once it has been merged away. */
+/** The targeted Region; undefined once it has been merged into another. */
 export function aimedRegion({ frame, aim }: Scene): RegionRow | undefined {
   return upstreamRegions(frame).find(({ id }) => id === aim.region);
 }
 
-/** The process aimed at if it is a store, or else the leader of the Region. */
+/** The targeted process if it is a store, or else the leader of the targeted Region. */
 export function aimedStore(scene: Scene): StoreRow | undefined {
   const { frame, aim, rng } = scene;
   return (
@@ -43,7 +43,7 @@ export function aimedStore(scene: Scene): StoreRow | undefined {
   );
 }
 
-/** Mostly one that is in use: what happens to an idle Region races with nothing. */
+/** Draws a Region, preferring busy ones: a fault in an idle Region races with nothing. */
 export function busyRegion(frame: Frame, rng: Rng): RegionRow | undefined {
   return byWeight(
     upstreamRegions(frame),
@@ -52,13 +52,16 @@ export function busyRegion(frame: Frame, rng: Rng): RegionRow | undefined {
   );
 }
 
-/** Nobody has read or written it in the last second, or it is gone. */
+/** True if the Region had no read or write in the last second, or no longer exists. */
 export function isIdle(frame: Frame, region: RegionId | undefined): boolean {
   const row = upstreamRegions(frame).find(({ id }) => id === region);
   return row === undefined || row.writeQps + row.readQps === 0;
 }
 
-/** Each kind of server is as likely, however many there are of it. Clients are no victims: their crash says nothing of the system. */
+/**
+ * Draws a process, with each kind of server equally likely however many it has. Clients are drawn only with `clients`, since a client's
+ * crash says nothing about the system.
+ */
 function anyProcess({ processes }: Frame, rng: Rng, clients: boolean): ProcessId {
   const all = processes.filter(({ kind }) => clients || kind !== 'client');
   const kind = oneOf([...new Set(all.map((row) => row.kind))], rng);
@@ -70,7 +73,7 @@ function anyProcess({ processes }: Frame, rng: Rng, clients: boolean): ProcessId
   );
 }
 
-/** Fills in what is not given: more often than not with the Region's leader or another of its replicas. */
+/** Fills in the missing parts of a target. The process is more often than not the Region's leader or another of its replicas. */
 export function completeAim(given: Partial<Aim>, frame: Frame, rng: Rng): Aim {
   const region = frame.regions.find(({ id }) => id === given.region) ?? busyRegion(frame, rng);
   const replicas = (region?.stores ?? []).map(storeProcess);

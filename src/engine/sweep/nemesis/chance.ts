@@ -2,14 +2,14 @@ import type { Rng } from '../../../base/rng.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 
-/** Undefined when there is none. */
+/** Returns a random element; undefined if the list is empty. */
 export function oneOf<T>(all: readonly [T, ...T[]], rng: Rng): T;
 export function oneOf<T>(all: readonly T[], rng: Rng): T | undefined;
 export function oneOf<T>(all: readonly T[], rng: Rng): T | undefined {
   return all[rng.below(Math.max(1, all.length))];
 }
 
-/** Weights are whole numbers. */
+/** Returns a random element, with probability proportional to `weight`, which must return whole numbers. */
 export function byWeight<T>(all: readonly T[], weight: (each: T) => number, rng: Rng): T | undefined {
   const total = all.reduce((sum, each) => sum + weight(each), 0);
   let left = rng.below(Math.max(1, total));
@@ -20,7 +20,7 @@ export function byWeight<T>(all: readonly T[], weight: (each: T) => number, rng:
   return undefined;
 }
 
-/** Up to `count` different ones. */
+/** Draws up to `count` different elements by weight. */
 export function severalOf<T>(all: readonly T[], count: number, weight: (each: T) => number, rng: Rng): T[] {
   const drawn: T[] = [];
   while (drawn.length < count) {
@@ -31,13 +31,16 @@ export function severalOf<T>(all: readonly T[], count: number, weight: (each: T)
   return drawn;
 }
 
-/** Whole milliseconds up to `longestUs`. Each of `octaves` powers of two is as likely, since a race can be of any length. */
+/**
+ * Draws a duration of whole milliseconds up to `longestUs`. Each of `octaves` powers of two is equally likely, since a race can be of any
+ * length.
+ */
 export function duration(longestUs: number, octaves: number, rng: Rng): number {
   const top = Math.max(1, Math.floor(longestUs / US_PER_MS / (1 << rng.below(octaves))));
   return rng.between(Math.ceil(top / 2), top) * US_PER_MS;
 }
 
-/** The unit of the nemesis's times, so that they fit the clocks of any story. */
+/** The election timeout, which is the unit of the nemesis's times so that they fit the timers of any story. */
 export function electionUsOf({ config: { raft } }: ScenarioDoc): number {
   return raft.electionTicks * raft.tickUs;
 }

@@ -7,13 +7,13 @@ import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { writesRows } from '../../../scenario/workloads/traits.ts';
 import type { Aim } from './aim.ts';
 
-/** Something under way that is worth disturbing, as the trace shows it. */
+/** A kind of trace event that shows an operation in progress, such as a split, at which the nemesis can strike. */
 export interface Cue {
   readonly name: string;
   readonly kind: TraceKind;
-  /** Who takes part besides the process that traced it; null for a record that is no such moment. */
+  /** Returns the Region and processes involved, besides the process that traced the record; null if the record does not qualify. */
   readonly aim: (record: TraceRecord) => Partial<Aim> | null;
-  /** The trouble that brings it about, where a calm run lacks it. */
+  /** The kind of trouble that brings the event about, if a healthy run lacks it. */
   readonly needs: string | undefined;
 }
 
@@ -35,7 +35,7 @@ const upstream = ({ region, cluster }: { region: number; cluster: string }) =>
   cluster === 'upstream' ? { region } : null;
 const towards = (other: ProcessId | undefined): Partial<Aim> => (other === undefined ? {} : { other });
 
-/** Those that a run of this document can show. */
+/** Returns the cues that can occur in a run of this document. */
 export function cuesOf({ cluster, workload }: ScenarioDoc): readonly Cue[] {
   const { changefeeds, replicas, pd, streaming } = cluster;
   const targetOf = (changefeed: string): ProcessId | undefined => {

@@ -6,7 +6,7 @@ import { nemesisTikv } from '../../../scenario/library/nemesis-tikv.ts';
 import type { Engine } from '../../api.ts';
 import { Ending } from './ending.ts';
 
-/** Lets the operator act once before each of the tool's `answers`, and once after them. */
+/** Lets the `Ending` act once before each of the tool's `answers`, and once after them. */
 function carriedOut(...answers: TraceEvent['kind'][]) {
   const storage = 's3://backup/a';
   const ending = new Ending({

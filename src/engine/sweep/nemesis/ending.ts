@@ -6,7 +6,7 @@ import type { Engine } from '../../api.ts';
 import type { Action } from '../../../model/command.ts';
 import type { Frame } from '../../../model/frame.ts';
 
-/** A tool that gives up more often has a reason that trouble does not explain. */
+/** The most attempts of a recovery tool. One that gives up more often has a reason that the injected faults do not explain. */
 const TRIES_MAX = 4;
 
 const NEAR_US = US_PER_S;
@@ -14,20 +14,20 @@ const NEAR_US = US_PER_S;
 const SUCCESS: readonly TraceKind[] = ['recovery.ended', 'backup.ended', 'backup.restored'];
 
 /**
- * The operator who carries out a script's disaster and recovery, switchover, backup and restore. Trouble delays each step or makes its tool give
- * up, so each step waits for the one before, and is tried again.
+ * Carries out a script's disaster, recovery, switchover, backup and restore under the nemesis. Faults can delay a step or make its tool
+ * give up, so each step waits for the one before, and is retried.
  */
 export class Ending {
-  /** The script without these steps. */
+  /** The script's commands other than the recovery steps. */
   readonly rest: readonly ScenarioCommand[];
-  /** When the last step is due; 0 without any. */
+  /** When the last recovery step is due; 0 if there is none. */
   readonly lastAt: SimTime;
-  /** A tool has given up for good, and the steps after it were dropped. */
+  /** True if a tool has given up for good, and the later steps were dropped. */
   hasFailed = false;
   private steps: readonly ScenarioCommand[];
   private isAtWork = false;
   private tries = 0;
-  /** What must have happened once for a recovery to have anything to go back to. */
+  /** The event that must occur before faults begin, so that a recovery has something to go back to; null once it has. */
   private awaited: TraceKind | null;
 
   constructor(scenario: ScenarioDoc) {
@@ -37,12 +37,12 @@ export class Ending {
     this.lastAt = steps.at(-1)?.at ?? 0;
     const way = steps.find((step) => step.do === 'recover')?.way;
     const prepared = way === 'redo' ? 'redo.durable' : 'syncpoint.written';
-    // A backup misses a write that trouble holds up for longer than its safe interval, in the real system too.
+    // Wait until the backup has begun: it would miss a write that a fault delays beyond its safe interval, in the real system too.
     const backup = steps.some((step) => step.do === 'backup') ? 'backup.began' : null;
     this.awaited = way === undefined ? backup : prepared;
   }
 
-  /** Trouble and the disaster may begin. */
+  /** True once faults and the disaster may begin. */
   get isPrepared(): boolean {
     return this.awaited === null;
   }
@@ -51,13 +51,16 @@ export class Ending {
     return this.steps.length === 0;
   }
 
-  /** A tool that is done has exited. To kill and restart it would repeat a recovery that has succeeded, which no operator does. */
+  /**
+   * True if `action` would kill a tool that has finished and exited. Restarting it would repeat a successful recovery, which no operator
+   * does.
+   */
   forbids(action: Action, { processes }: Frame): boolean {
     if (this.isAtWork || action.do !== 'kill') return false;
     return processes.some(({ id, kind }) => id === action.process && kind === 'recovery-tool');
   }
 
-  /** It is the next step, and due soon. */
+  /** True if the disaster is the next step, and is due soon. */
   isDisasterNear(now: SimTime): boolean {
     const [step] = this.steps;
     return step?.do === 'disaster' && step.at - now <= NEAR_US;
@@ -85,7 +88,7 @@ export class Ending {
     }
   }
 
-  /** Takes the next step if it is due and possible. */
+  /** Takes the next recovery step if it is due and possible. */
   act(engine: Engine): void {
     const [step] = this.steps;
     if (step === undefined || this.isAtWork || step.at > engine.at) return;
@@ -94,7 +97,7 @@ export class Ending {
       return;
     }
     const { at: _, ...action } = step;
-    // A tool may give up before `act` returns.
+    // Set the flag first, because a tool may give up before `engine.act` returns.
     this.isAtWork = true;
     this.tries++;
     if (!engine.act(action).ok) {
@@ -103,7 +106,7 @@ export class Ending {
     } else if (action.do === 'createChangefeed') this.next();
   }
 
-  /** Also ahead of its time. False when the next step is another, or there is nothing to recover from yet. */
+  /** Triggers the disaster, even ahead of its time. Returns false if it is not the next step, or there is nothing to recover from yet. */
   strikeDisaster(engine: Engine): boolean {
     const isStruck = this.steps[0]?.do === 'disaster' && this.isPrepared && engine.act({ do: 'disaster' }).ok;
     if (isStruck) this.next();

@@ -5,7 +5,7 @@ import { variantOf } from '../../recovery/testing.ts';
 import { engineOf } from '../../testing.ts';
 import { isFair } from './fairness.ts';
 
-/** In a healthy cluster with these settings. */
+/** Whether `action` is fair in a healthy cluster with these settings. */
 function isFairWith(action: Action, set: readonly string[]): boolean {
   const scenario = variantOf('first-light', [], ['workload=[]', 'churn=[]', ...set]);
   const engine = engineOf(scenario, false);

@@ -4,18 +4,18 @@ import type { RegionId, StoreId } from '../../../model/ids.ts';
 import type { ScenarioDoc } from '../../../scenario/document/document.ts';
 import { upstreamStores } from './aim.ts';
 
-/** Upstream stores, with those that have left: there is always one to come. */
+/** The most upstream stores that the nemesis creates, counting those that have left, since it can always add another. */
 const STORES_MAX = 9;
 
-/** Whether the real system is meant to outlive `action`, once everything is healed. */
+/** True if the real system is meant to survive `action`, once everything is healed. */
 export function isFair(action: Action, frame: Frame, scenario: ScenarioDoc): boolean {
   if (action.do === 'addStore') return upstreamStores(frame).length < STORES_MAX;
-  // Group commit needs two zones, and those who are left may share one. Not even the entry that adds a replica would commit then.
+  // Group commit needs two zones, and the remaining replicas may share one. Then not even the entry that adds a replica would commit.
   if (action.do === 'loseDisk')
     return !scenario.config.replication.groupCommit && isSpare(action.store, frame);
   // A single replica cannot hand its leadership over, so the restart would wait a minute for each store and outlast the run.
   if (action.do === 'rollingRestart') return scenario.cluster.replicas > 1;
-  // A leader lets one go as long as a lost one might come back: that ends a Region for good, in a real cluster too.
+  // A leader lets a peer be removed as long as a lost peer might come back. That would end the Region for good, in a real cluster too.
   if (action.do === 'removePeer') {
     const lost = frame.stores.filter((row) => row.diskLost).map((row) => row.id);
     return !holds(action.region, lost, frame);
@@ -32,13 +32,13 @@ function holds(region: RegionId, stores: readonly StoreId[], frame: Frame): bool
   return row?.stores.some((store) => stores.includes(store)) ?? false;
 }
 
-/** Without the store each Region still has two replicas for good: what is acknowledged is not lost, and a majority comes back. */
+/** True if every Region keeps two healthy replicas without this store, so that no acknowledged write is lost and a majority comes back. */
 function isSpare(store: StoreId, frame: Frame): boolean {
   if (frame.pd.some(({ operators }) => operators.length > 0)) return false;
   const lost = frame.stores.filter((row) => row.diskLost).map((row) => row.id);
   const touched = frame.peers.filter((peer) => peer.store === store).map((peer) => peer.region);
   return touched.every((region) => {
-    // A store that was away may still have a replica that the Region has given up.
+    // A store that was down may still have a replica that the Region has removed.
     const own = frame.peers.filter((peer) => peer.region === region && holds(region, [peer.store], frame));
     const voters = own.filter((peer) => peer.member === 'voter');
     return own.length === 3 && voters.length === 3 && !own.some((peer) => lost.includes(peer.store));

@@ -7,7 +7,7 @@ import { duration, oneOf } from './chance.ts';
 const ELECTIONS_MAX = 4;
 const OCTAVES = 10;
 
-/** A fault of the catalogue on what the scene aims at. */
+/** Draws the parameters of a fault of the catalogue, directed at the scene's target. */
 export function drawFault(kind: FaultKind, id: string, scene: Scene): ActionOf['fault'] {
   const pairs = kind.params.map((param) => [param.name, valueOf(param, scene)] as const);
   return { do: 'fault', id, fault: kind.id, with: Object.fromEntries(pairs) };

@@ -8,8 +8,8 @@ import type { Engine } from '../../api.ts';
 import { oneOf } from './chance.ts';
 
 /*
- * A target keeps a table that has left the filter, and no longer hears of it. So names cross the border of a filter only as a careful
- * operator has them do: out to a name that was never used, and in from DRAFTS, to which nothing is ever renamed.
+ * A target keeps a table that has left the filter, and gets no more changes for it. So the nemesis renames tables across a filter only as a
+ * careful operator would: out to a name that was never used, and in from DRAFTS, to which nothing is ever renamed.
  */
 
 const DRAFTS = 'drafts';
@@ -22,7 +22,7 @@ const FILTERS = [
   ['bank.accounts'],
 ] as const;
 
-/** Half of the changefeeds of a document with tables get a filter. Views take none. */
+/** Gives each changefeed of a document with tables a filter, with a chance of one half. A document with views gets none. */
 export function drawFilters({ cluster }: ScenarioDoc, rng: Rng): readonly ChangefeedSpec[] {
   if (cluster.tables === undefined || cluster.streaming !== undefined) return cluster.changefeeds;
   return cluster.changefeeds.map((changefeed) =>
@@ -32,14 +32,17 @@ export function drawFilters({ cluster }: ScenarioDoc, rng: Rng): readonly Change
   );
 }
 
-/** A rename that some filter would see as one into it, or out of it. */
+/** True if `action` renames a table into or out of some changefeed's filter. */
 export function crossesFilter(action: Action, { cluster }: ScenarioDoc): boolean {
   if (action.do !== 'ddl' || action.to === undefined) return false;
   const [from, to] = [qualified(action.table), qualified(action.to)];
   return cluster.changefeeds.some(({ filter }) => filterAccepts(filter, from) !== filterAccepts(filter, to));
 }
 
-/** A table is archived, replaced by a draft, or both in one statement, as online schema change tools do. The engine refuses what is impossible. */
+/**
+ * Draws renames that archive a table, replace it with a draft, or do both in one statement, as online schema change tools do. The engine
+ * refuses what is impossible.
+ */
 export function drawCrossing({ cluster, commands }: ScenarioDoc, rng: Rng): readonly Action[] {
   const table = oneOf(['journal', 'ledger'], rng);
   const archive = `old_${commands.length}`;
@@ -57,7 +60,7 @@ export function drawCrossing({ cluster, commands }: ScenarioDoc, rng: Rng): read
   );
 }
 
-/** What ErrSyncRenameTableFailed asks for: the old name in the filter, and a resume. */
+/** Repairs changefeeds that failed with ErrSyncRenameTableFailed as that error advises: adds the old name to the filter, and resumes. */
 export function cureRenames(engine: Engine): void {
   const { cluster, commands } = engine.doc;
   const isFromDrafts = (each: Action) =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Played, S, variantOf } from '../../recovery/testing.ts';
 
-// What several seeds came down to: a transaction that starts over while answers to its former attempt are on their way.
+// The common cause of several failing seeds: a transaction starts over while answers to its previous attempt are in flight.
 test('sixteen threads on four accounts and slow disks keep every transaction whole', () => {
   const bank = { kind: 'bank', id: 'b', threads: 16, accounts: 4, thinkUs: 0 };
   const set = ['cluster.changefeeds=[]', 'config.disk.fsyncUs=5ms', `workload=${JSON.stringify([bank])}`];

@@ -9,7 +9,7 @@ const SHORT_LOGS = 'config.raft.logGcCountLimit=4';
 /** Enough writes for a short log to be compacted. */
 const puts = (at: string, key: string) => [1, 2, 3, 4, 5, 6].map((n) => `${at} put key=${key} value=${n}`);
 
-/** What the nemesis has found, each made as small as possible: a story, its script, the seconds to play, and settings. */
+/** Failures that the nemesis has found, each shrunk to a story, its script, the seconds to play, and settings. */
 const FOUND: Readonly<Record<string, readonly [string, readonly string[], number, readonly string[]]>> = {
   'a merge into the other half waits for a replica that missed the split': [
     'nemesis-tikv',

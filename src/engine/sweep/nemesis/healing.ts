@@ -7,7 +7,7 @@ export function putRight(engine: Engine): void {
   for (const action of repairsOf(engine)) engine.act(action);
 }
 
-/** What ends every fault, brings every process back and resumes every changefeed. */
+/** Returns the actions that heal every fault, bring every process back and resume every changefeed. */
 export function repairsOf(engine: Engine): readonly Action[] {
   const frame = engine.frame();
   const resumed = frame.changefeeds
@@ -25,7 +25,7 @@ function healing(frame: Frame, isRolling: boolean): readonly Action[] {
     )
     .map((row): Action => ({ do: row.health === 'down' ? 'restart' : 'resume', process: row.id }));
   const stores = frame.stores.filter((row) => row.service === 'Up' && row.cluster === 'upstream');
-  // A store without its disk is given up, and whoever may not lead may again.
+  // Delete stores that have lost their disk, and lift every leader eviction.
   const gone = stores
     .filter((row) => row.diskLost)
     .map((row): Action => ({ do: 'deleteStore', store: row.id }));
@@ -33,7 +33,7 @@ function healing(frame: Frame, isRolling: boolean): readonly Action[] {
     // A rolling restart lifts its own eviction, and would otherwise wait a minute for the leaders to leave.
     .filter((row) => row.evicted && !isRolling)
     .map((row): Action => ({ do: 'evictLeader', store: row.id, state: 'off' }));
-  // A drain is the first half of a restart.
+  // Restart drained captures, since a drain is the first half of a restart.
   const drained = frame.captures
     .filter((row) => row.drained)
     .flatMap(({ process }): Action[] => [

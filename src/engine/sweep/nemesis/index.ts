@@ -28,27 +28,27 @@ import type { Branch, Reached, SometimesId } from '../../../model/sometimes.ts';
 import { endingOf } from '../../../scenario/document/ending.ts';
 import { firstBank, readersOf } from '../../../scenario/workloads/traits.ts';
 
-/** Draws until something possible comes up. */
+/** The most draws made in search of a move that is possible. */
 const DRAWS_MAX = 6;
-/** A move lasts up to so many election timeouts, and down to a hundredth of that. */
+/** A move lasts up to this many election timeouts, and down to a hundredth of that. */
 const LASTS_ELECTIONS = 4;
 const LASTS_OCTAVES = 6;
-/** One that other moves are to happen in. */
+/** A move during which other moves are to happen draws its length from only this many octaves, so that it is long. */
 const LONG_OCTAVES = 3;
 const LONG_ONE_IN = 4;
 const STRIKES_AT_A_MARK = 2;
-/** The longest pause between two looks of the operator who carries out the ending. */
+/** The longest pause between two checks for the next recovery step. */
 const ENDING_GAP_US = 200 * US_PER_MS;
 /** The longest pause between moves against streaming clusters. */
 const STREAM_GAP_US = 900 * US_PER_MS;
 
-/** Acts on a run by chance until `untilUs`, and then lets it heal. */
+/** Injects random actions into a run until `untilUs`, and then heals it. */
 export interface Troublemaker {
   readonly untilUs: SimTime;
   readonly nextAt: SimTime;
-  /** It waits for a trace record, so the next queue item may bring `nextAt` forward. */
+  /** True while it waits for a trace record, so that the next queue item may bring `nextAt` forward. */
   readonly isWatching?: boolean;
-  /** One move at the cursor. */
+  /** Makes one move at the engine's current time. */
   strike(engine: Engine): void;
   heal(engine: Engine): void;
 }
@@ -59,36 +59,36 @@ interface Task {
 }
 
 /**
- * Faults and operations at random moments, and at moments that the trace shows to be delicate. It knows no rule and no check. What it
- * does is carried out through the engine and so becomes timed commands of the document: a link replays everything.
+ * Injects faults and operations at random moments, and at moments that the trace shows to be delicate. It knows no rule and no check. It
+ * acts through the engine, so its moves become timed commands of the document, and a link replays them all.
  */
 export class Nemesis implements Troublemaker {
   /** The document with the load and settings that this seed has drawn. */
   readonly scenario: ScenarioDoc;
-  /** What this seed has drawn: the theme and the other kinds of trouble first, then cues, load and settings. */
+  /** The names of what this seed has drawn: the theme and the other kinds of trouble first, then cues, load and settings. */
   readonly names: readonly string[];
-  /** What it has done to stores while they passed entries on. */
+  /** The faults that the nemesis has injected into stores while they relayed entries. */
   readonly toAgents: string[] = [];
   readonly ending: Ending;
   private readonly rng: Rng;
   private readonly swarm: Swarm;
   private readonly electionUs: number;
-  /** Ascending by time. */
+  /** The planned moves, sorted by time. */
   private readonly agenda: Task[] = [];
-  /** The cues that it waits for. One that has come rests for a while, or a frequent one would take every move. */
+  /** The cues being waited for. A cue that has occurred is ignored for a while, or a frequent one would take every move. */
   private watched: Swarm['cues'] = [];
   private focus: Aim | null = null;
   private lasting = 0;
   private faults: number;
-  /** How often it has struck at each mark; null outside the time of trouble. */
+  /** How often the nemesis has struck at each coverage point; null while it does not strike at them. */
   private struck: Map<SometimesId, number> | null = null;
   private isLost = false;
-  /** The last statements of its named transactions, until they are given. */
+  /** The commit or rollback statements of the nemesis's named transactions that have not been sent yet. */
   private readonly unended: Action[] = [];
 
   /**
-   * With `asGiven` it leaves the document's load, settings and filters alone. With `branch` it does so too, and begins there. It
-   * strikes at the `rare` marks besides those that it draws.
+   * With `asGiven`, the document's load, settings and filters stay unchanged. With `branch` they do too, and the faults begin at that
+   * point. The nemesis strikes at the coverage points in `rare`, besides those that it draws.
    */
   constructor(
     private readonly given: ScenarioDoc,
@@ -116,7 +116,7 @@ export class Nemesis implements Troublemaker {
     this.rng = rng;
     this.swarm = swarm;
     this.electionUs = electionUsOf(given);
-    // The faults of the run that it replays have the first numbers.
+    // In a branch, the faults of the replayed run already use the first numbers.
     this.faults = branch === undefined ? 0 : Math.max(0, ...given.commands.map(faultNumberOf));
     if (branch !== undefined) this.planBranch(branch);
     this.repeat(2 * swarm.gapUs, (engine) => this.trouble(engine));
@@ -162,7 +162,7 @@ export class Nemesis implements Troublemaker {
     this.ending.act(engine);
   }
 
-  /** Call with each "sometimes" mark. Many stand between two durable steps, so it strikes at once. */
+  /** Call at each hit of a coverage point. Many points lie between two durable steps, so the nemesis strikes at once. */
   onMark({ mark, process, region, at }: Reached): void {
     const times = this.struck?.get(mark) ?? 0;
     const isRare = this.rare.includes(mark);
@@ -172,16 +172,16 @@ export class Nemesis implements Troublemaker {
       times >= (isRare ? 1 : STRIKES_AT_A_MARK)
     )
       return;
-    // Most marks come in bursts, and the first of a burst is not the only one of interest.
+    // Skip some hits at random: most come in bursts, and the first of a burst is not the only interesting one.
     if (this.rng.chance(1, isRare ? 4 : 2)) return;
     this.struck.set(mark, times + 1);
     this.plan(at, (engine) => this.strikeAt(engine, { process, ...(region === null ? {} : { region }) }));
   }
 
-  /** Call with each record. */
+  /** Call with each trace record, so that the nemesis can strike at its cues. */
   observe(record: TraceRecord): void {
     this.ending.observe(record.event);
-    // A disaster is at its worst while writes are on their way to the target.
+    // A disaster is at its worst while writes are in flight to the target.
     if (record.event.kind === 'sink.sent' && this.ending.isDisasterNear(record.at) && this.rng.chance(1, 4))
       this.plan(record.at + duration(this.electionUs / 8, 5, this.rng), (engine) =>
         this.ending.strikeDisaster(engine),
@@ -191,13 +191,13 @@ export class Nemesis implements Troublemaker {
     const seen = cue?.aim(record) ?? null;
     if (cue === undefined || seen === null) return;
     const { rng, swarm } = this;
-    // Either of the two that take part may be the victim.
+    // Either of the two processes involved may be the victim.
     const aim =
       seen.other !== undefined && rng.chance(1, 2)
         ? { ...seen, process: seen.other, other: record.by }
         : { ...seen, process: record.by };
     this.watched = this.watched.filter((each) => each !== cue);
-    // At once, or a message or a disk write later.
+    // Strike at once, or about one message or disk write later.
     const at = record.at + oneOf([0, 0, rng.below(US_PER_MS), duration(this.electionUs / 32, 4, rng)], rng);
     const theme = [swarm.theme, swarm.downstream].find((each) => each?.alsoAt?.includes(cue.name));
     this.plan(at, (engine) => {
@@ -212,17 +212,17 @@ export class Nemesis implements Troublemaker {
     });
   }
 
-  /** A crash, a schema change, the script's disaster ahead of its time, or one of the seed's troubles. */
+  /** Strikes at `aim` with a crash, a schema change, the script's disaster ahead of its time, or one of the seed's kinds of trouble. */
   private strikeAt(engine: Engine, aim: Partial<Aim>): void {
     const { rng, scenario } = this;
     const { tables } = scenario.cluster;
     if (rng.chance(1, 8) && this.ending.strikeDisaster(engine)) return;
-    // The others in its Region are in the middle of the same step.
+    // Sometimes target the whole Region, whose other replicas are in the middle of the same step.
     const victim = aim.region !== undefined && rng.chance(1, 3) ? { region: aim.region } : aim;
     const outage = aim.region !== undefined && rng.chance(1, 3) ? ISOLATE : CRASH;
     if (tables !== undefined && rng.chance(1, 6)) this.changeSchema(engine, tables);
     else if (rng.chance(1, 2) && this.lasting <= this.swarm.atOnce)
-      // It comes back with the state that it had, or so late that the others have gone on without it.
+      // The victim comes back either soon with the state that it had, or so late that the others have moved on without it.
       this.attempt(
         engine,
         outage,
@@ -232,7 +232,10 @@ export class Nemesis implements Troublemaker {
     else this.trouble(engine, aim);
   }
 
-  /** What was broken at that moment is put right some time later, as the run that it replays would have. */
+  /**
+   * Plans the first strike of a branch. Whatever was broken at that moment is repaired some time later, as it would have been in the
+   * replayed run.
+   */
   private planBranch({ at, process, region, salt }: Branch): void {
     const aim = { ...(process === null ? {} : { process }), ...(region === null ? {} : { region }) };
     this.plan(at, (engine) => {
@@ -258,11 +261,14 @@ export class Nemesis implements Troublemaker {
     });
   }
 
-  /** Plays the theme, and again when it has ended and its harm has had a moment to show: the next round may well repair it. */
+  /**
+   * Plays one round of the theme, and plans the next for after this one's effects have had a moment to show, since the next round may well
+   * repair them.
+   */
   private round(theme: Trouble, after: SimTime): void {
     const { rng, electionUs } = this;
     this.plan(after + duration(electionUs / 2, 2, rng), (engine) => {
-      // A capture also has to get over a short outage, which costs it messages but not its lease.
+      // A capture must also survive a short outage, which costs it messages but not its lease.
       const lastsUs =
         theme.outlastsElection === true && (theme.isDownstream !== true || rng.chance(1, 2))
           ? this.lengthOf(theme)
@@ -272,9 +278,9 @@ export class Nemesis implements Troublemaker {
     });
   }
 
-  /** A focused seed stays with its Region for as long as that exists and is in use. */
+  /** Returns the target of the next move. A focused seed keeps its Region for as long as that exists and is in use. */
   private focused(frame: Frame): Partial<Aim> {
-    // After a disaster there are only the second cluster, the targets and the tools.
+    // After a disaster only the downstream cluster, the targets and the tools are left.
     if (this.isLost) {
       const living = frame.processes.filter(({ health, kind }) => health === 'up' && kind !== 'client');
       const [process, other] = severalOf(living, 2, () => 1, this.rng).map(({ id }) => id);
@@ -286,7 +292,10 @@ export class Nemesis implements Troublemaker {
     return this.rng.chance(1, 2) ? this.focus : { region: this.focus.region };
   }
 
-  /** One of the seed's troubles. An aimed one may exceed the limit of lasting moves by one: its moment does not come again. */
+  /**
+   * Plays one of the seed's kinds of trouble. A targeted move may exceed the limit of simultaneous moves by one, because its moment does
+   * not come again.
+   */
   private trouble(engine: Engine, aimed?: Partial<Aim>): void {
     const { rng, swarm } = this;
     const isFull = this.lasting >= swarm.atOnce + (aimed === undefined ? 0 : 1);
@@ -299,7 +308,7 @@ export class Nemesis implements Troublemaker {
     }
   }
 
-  /** Sometimes several at once, which then wait for each other or commit out of order. */
+  /** Submits a random schema change, or sometimes several at once, which then wait for each other or commit out of order. */
   private changeSchema(engine: Engine, tables: readonly TableSpec[]): void {
     let left = oneOf([1, 1, 3], this.rng);
     for (let draw = 0; draw < 3 * DRAWS_MAX && left > 0; draw++) {
@@ -308,7 +317,10 @@ export class Nemesis implements Troublemaker {
     }
   }
 
-  /** Where there are filters it also renames tables out of them and into them, and cures the changefeeds that fail of it. */
+  /**
+   * Plans random schema changes. With filters, it also renames tables into and out of them, and repairs the changefeeds that fail as a
+   * result.
+   */
   private planSchemaChanges(): void {
     const { tables, changefeeds } = this.scenario.cluster;
     if (tables === undefined) return;
@@ -320,7 +332,10 @@ export class Nemesis implements Troublemaker {
     this.repeat(this.electionUs, cureRenames);
   }
 
-  /** In half the seeds with a pessimistic bank. A switchover would be refused while one is open. */
+  /**
+   * Plans named transactions in half of the seeds with a pessimistic bank. None are planned with a switchover, which is refused while one
+   * is open.
+   */
   private planNamedTxns(rng: Rng, branch?: Branch): void {
     const bank = firstBank(this.scenario);
     const isSwitchedOver = endingOf(this.given).some((command) => command.do === 'switchover');
@@ -340,7 +355,7 @@ export class Nemesis implements Troublemaker {
     }
   }
 
-  /** Plays a trouble with all that goes on meanwhile. False when it was not possible. */
+  /** Plays a kind of trouble, and plans the moves that accompany it. Returns false if it was not possible. */
   private attempt(engine: Engine, kind: Trouble, given: Partial<Aim>, lastsUs: number): boolean {
     const frame = engine.frame();
     const aim = completeAim(given, frame, this.rng);
@@ -354,7 +369,7 @@ export class Nemesis implements Troublemaker {
     const { meanwhile } = kind;
     const isTheme = kind === this.swarm.theme || kind === this.swarm.downstream;
     const soon = () => now + duration(lastsUs, 4, rng);
-    // Most failures take two or three things in one place.
+    // Most bugs need two or three faults in one place.
     if (rng.chance(1, isTheme ? 8 : 4)) this.plan(soon(), (engine) => this.trouble(engine, aim));
     const { tables } = this.scenario.cluster;
     if (isTheme && kind.isDownstream === true && tables !== undefined && rng.chance(1, 2))
@@ -363,7 +378,7 @@ export class Nemesis implements Troublemaker {
     for (let left = rng.between(isTheme ? 2 : 1, 3); left > 0; left--)
       this.plan(soon(), (engine) => {
         const frame = engine.frame();
-        // A hindrance is mostly a whole store's or a link's, so other Regions are under it too.
+        // A fault mostly affects a whole store or link, so sometimes target one of its other Regions.
         const at = rng.chance(1, 3) ? completeAim({ process: aim.process }, frame, rng) : aim;
         for (let draw = 0; draw < DRAWS_MAX; draw++)
           if (this.play(engine, meanwhile, frame, at, this.lengthOf())) return;
@@ -378,7 +393,7 @@ export class Nemesis implements Troublemaker {
     return this.longOne() ?? duration(longestUs, LONG_OCTAVES, rng);
   }
 
-  /** Now and then a hindrance lasts until leases have run out and retries have given up. */
+  /** Now and then returns a duration long enough for leases to expire and retries to give up; otherwise null. */
   private longOne(): number | null {
     const { rng, electionUs } = this;
     return rng.chance(1, LONG_ONE_IN) ? rng.between(3, 5) * electionUs : null;
@@ -388,7 +403,7 @@ export class Nemesis implements Troublemaker {
     return this.swarm.untilUs - this.swarm.fromUs;
   }
 
-  /** Carries a move out and plans its end. False when none of it was possible. */
+  /** Carries out a move and plans its end. Returns false if none of its actions was possible. */
   private play(engine: Engine, move: Move, frame: Frame, aim: Aim, lastsUs: number): boolean {
     const { rng, electionUs } = this;
     if (!this.ending.isPrepared) return false;

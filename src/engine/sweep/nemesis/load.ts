@@ -7,19 +7,22 @@ import { hasReaders } from '../../../scenario/workloads/traits.ts';
 import { electionUsOf, oneOf } from './chance.ts';
 import type { Need } from './troubles.ts';
 
-/** Operations of one workload in a whole trial, so that a short trial is dense and a long one costs little more. */
+/** The number of operations of one workload in a whole trial, so that a short trial is dense and a long one costs little more. */
 const RAW_OPERATIONS = [100, 200, 400] as const;
-/** The longest mean pause. A thread that slept through the healing would keep the trial from coming to rest. */
+/** The longest mean think time, in election timeouts. A thread that slept through the healing would keep the trial from becoming idle. */
 const THINK_ELECTIONS = 2;
 const READS = 500;
 const TRANSACTIONS = [80, 160, 320] as const;
-/** Of the kind that a theme needs: a lock or a proposal lives for milliseconds, so it takes many for two to meet. */
+/**
+ * The number of operations of a workload that the theme needs. A lock or a proposal lives for milliseconds, so it takes many for two to
+ * overlap.
+ */
 const DENSE = 400;
-/** Of the seeds whose theme needs nothing, one in so many keeps the document's own load. */
+/** One in this many of the seeds whose theme has no needs keeps the document's own load. */
 const AS_GIVEN_ONE_IN = 4;
 const [SHARED, READERS] = ['shared-keys', 'readers'];
 
-/** The document's workloads with other threads, keys and pace, for a trial whose load lasts `lengthUs`. */
+/** Returns the document's workloads with random threads, keys and pace, for a trial whose load lasts `lengthUs`. */
 export function drawLoad(
   scenario: ScenarioDoc,
   lengthUs: number,
@@ -27,7 +30,7 @@ export function drawLoad(
   rng: Rng,
 ): { workload: readonly WorkloadSpec[]; names: string[] } {
   const given = scenario.workload;
-  // The cost of views grows with every row, and their trouble does not depend on the load.
+  // Streaming clusters keep their load: the cost of views grows with every row, and their faults do not depend on the load.
   if (scenario.cluster.streaming !== undefined || (needs.length === 0 && rng.chance(1, AS_GIVEN_ONE_IN)))
     return { workload: given, names: [] };
   const names: string[] = [];
@@ -45,7 +48,7 @@ export function drawLoad(
     if (spec.kind === 'reads' && alone === 'mixed') return [];
     if (spec.kind !== 'bank' && spec.kind !== 'mixed') return [spec];
     if (alone !== null && spec.kind !== alone) return [];
-    // A few threads soon all wait for the Region in trouble, and then nothing races with anything.
+    // With few threads, all soon wait for the faulty Region, and then nothing races with anything.
     const threads = oneOf(needs.length > 0 ? [16, 32] : [2, 4, 8, 16], rng);
     if (spec.kind === 'mixed') {
       const keys = oneOf([spec.keys, threads, 4 * threads], rng);
@@ -62,14 +65,14 @@ export function drawLoad(
         threads,
         asyncCommit,
         ...protocol,
-        // More of them would reach into the accounts of another bank, and fewer would leave readers without theirs.
+        // More accounts would overlap those of another bank, and fewer would leave readers without theirs.
         accounts:
           banks.length > 1 || hasReaders(scenario)
             ? spec.accounts
             : oneOf(needsBank ? [spec.accounts, 40, 40, 100] : [spec.accounts, spec.accounts, 4, 40], rng),
         thinkUs: thinkUs(threads, needsBank ? DENSE : oneOf(TRANSACTIONS, rng)),
         keepAlive: spec.keepAlive || rng.chance(1, 4),
-        // A long value does not fit into its lock.
+        // Sometimes use a value that is too long to be stored in its lock.
         noteBytes: oneOf([spec.noteBytes, spec.noteBytes, 300], rng),
       },
     ];
@@ -80,7 +83,7 @@ export function drawLoad(
     workload.length + 2 <= LIMITS.workloads &&
     !given.some(({ id, kind }) => id === SHARED || id === READERS || kind === 'ycsb' || kind === 'locks');
   if (first !== undefined && hasRoom && rng.chance(2, 3)) {
-    // Each key of a mixed workload has one thread, so nothing there is concurrent on a key.
+    // Add a workload with shared keys: each key of a mixed workload has one thread, so no operations on a key are concurrent.
     const common = { id: SHARED, threads: oneOf([4, 12], rng), startAtUs: first.startAtUs, endAtUs: 0 };
     const operations = oneOf(RAW_OPERATIONS, rng);
     const isCas = rng.chance(1, 4);
@@ -101,7 +104,7 @@ export function drawLoad(
     );
   }
   if (first?.kind === 'mixed' && hasRoom && (needsRaw || rng.chance(2, 3))) {
-    // Threads that also write soon all wait for the Region in trouble, and then nobody asks its leader anything.
+    // Add read-only threads: those that also write soon all wait for the faulty Region, and then no request reaches its leader.
     names.push('readers');
     workload.push({
       ...first,
@@ -116,7 +119,7 @@ export function drawLoad(
   return { workload, names: [...new Set(names)] };
 }
 
-/** Of a scenario with both transactions and raw keys, the one kind of workload that runs; null when all do. */
+/** For a scenario with both transactions and raw keys, draws the one kind of workload that runs; null if all run. */
 function drawOnlyKind(
   { workload, commands }: ScenarioDoc,
   needs: readonly Need[],
@@ -125,12 +128,12 @@ function drawOnlyKind(
   const hasBoth =
     workload.some(({ kind }) => kind === 'bank') && workload.some(({ kind }) => kind === 'mixed');
   if (!hasBoth || commands.length > 0) return null;
-  // A choice of one takes a draw too, and every later draw of a seed depends on that.
+  // A choice among one still takes a draw, and every later draw of a seed depends on that.
   if (needs.includes('transactions')) return oneOf(['bank'], rng);
   return oneOf(needs.includes('raw keys') ? ['mixed'] : ['bank', 'mixed', null], rng);
 }
 
-/** Adds the names of what it has drawn to `names`. */
+/** Draws a bank's locking mode and commit protocol, and adds their names to `names`. */
 function drawProtocol(bank: BankWorkload, rng: Rng, names: string[]): Pick<BankWorkload, 'mode' | 'onePc'> {
   const mode = rng.chance(1, 3) ? 'pessimistic' : bank.mode;
   const onePc = bank.onePc || rng.chance(1, 3);

@@ -3,7 +3,7 @@ import type { Action } from '../../../model/command.ts';
 import type { BankWorkload } from '../../../scenario/workloads/bank.ts';
 import { oneOf } from './chance.ts';
 
-/** The statements of a named transaction on a bank's accounts: one that holds rows, transfers money, or is large. */
+/** Draws the statements of a named transaction on a bank's accounts, which holds rows, transfers money, or is large. */
 export function drawNamedTxn(txn: string, { firstAccount = 0, accounts }: BankWorkload, rng: Rng): Action[] {
   const update = (): Action => {
     const at = rng.below(accounts);

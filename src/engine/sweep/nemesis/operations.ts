@@ -5,7 +5,7 @@ import type { Scene } from './aim.ts';
 import { aimedRegion, aimedStore, upstreamRegions, upstreamStores } from './aim.ts';
 import { oneOf } from './chance.ts';
 
-/* What operators do. Each function lists what could be done in a scene, and the nemesis takes one of those that are possible. */
+/* The actions of an operator. Each function lists what could be done in a scene, and the nemesis picks one that is possible. */
 
 export function transfers(scene: Scene): readonly Action[] {
   const row = aimedRegion(scene);
@@ -19,7 +19,10 @@ export function splits({ aim: { region } }: Scene): readonly Action[] {
   return [{ do: 'splitRegion', region }];
 }
 
-/** With either neighbour, in either direction. Where their replicas are on different stores, one is moved first, as PD would. */
+/**
+ * Lists merges with either neighbour, in either direction. If their replicas are on different stores, also a move of one, which PD would do
+ * first.
+ */
 export function merges({ frame, aim: { region } }: Scene): readonly Action[] {
   const all = upstreamRegions(frame);
   const at = all.findIndex(({ id }) => id === region);
@@ -58,7 +61,7 @@ export function replicaChanges(scene: Scene): readonly Action[] {
 export function pdOrders(scene: Scene): readonly Action[] {
   const { frame, aim, electionUs, rng } = scene;
   const store = aimedStore(scene)?.id ?? 0;
-  // Without this checker a Region would stay in a joint configuration for good.
+  // Never switch the joint-state checker, without which a Region would stay in a joint configuration forever.
   const name =
     oneOf(
       PD_SCHEDULERS.filter((each) => each !== 'joint-state-checker'),
@@ -78,7 +81,7 @@ export function pdOrders(scene: Scene): readonly Action[] {
 export function storeChanges(scene: Scene): readonly Action[] {
   const row = aimedStore(scene);
   if (row?.cluster !== 'upstream') return [];
-  // A new store gets the machine of one that has left, where there is one.
+  // A new store takes the address of one that has left, if there is one.
   const left = scene.frame.stores.find(({ service, diskLost }) => service === 'Tombstone' && !diskLost);
   return [
     left === undefined ? { do: 'addStore', az: row.az } : { do: 'addStore', az: left.az, addressOf: left.id },
@@ -89,7 +92,7 @@ export function storeChanges(scene: Scene): readonly Action[] {
   ];
 }
 
-/** No second changefeed: it would be a second writer of the same keys. */
+/** Lists operations on a changefeed. It never creates another, which would be a second writer of the same keys. */
 export function changefeedOrders({ frame, rng }: Scene): readonly Action[] {
   const drawn = oneOf(frame.changefeeds, rng);
   const capture = oneOf(frame.captures, rng)?.process;

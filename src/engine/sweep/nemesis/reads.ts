@@ -4,10 +4,10 @@ import { REPLICA_READS } from '../../../model/reads.ts';
 import { US_PER_MS } from '../../../model/time.ts';
 import { oneOf } from './chance.ts';
 
-/** Half are of the present. The shortest staleness is mostly above the safe ts, so that reads fall back. */
+/** The staleness values to draw from; half are current reads. The shortest staleness is mostly above the safe ts, so that reads fall back. */
 const STALENESS_MS = [0, 0, 0, 100, 700, 2_000] as const;
 
-/** Another way for a reader to read. */
+/** Draws an action that changes a reader's policy. */
 export function drawReadPolicy(reader: string, rng: Rng): Action {
   const stalenessUs = oneOf(STALENESS_MS, rng) * US_PER_MS;
   const bounded = stalenessUs > 0 && rng.chance(1, 3) ? 'yes' : 'no';

@@ -4,11 +4,11 @@ import type { Action } from '../../../model/command.ts';
 import type { TableSpec } from '../../../model/catalogue.ts';
 import { oneOf } from './chance.ts';
 
-/** Few names, so that tables and columns that were dropped come again. */
+/** The table and column names are few, so that dropped ones are created again. */
 const TABLES = ['accounts', 'journal', 'ledger'] as const;
 const COLUMNS = ['amount', 'note', 'fee', 'tax'] as const;
 
-/** A schema change that may well be impossible: the engine refuses those. */
+/** Draws a schema change, which may well be impossible; the engine then refuses it. */
 export function drawDdl(given: readonly TableSpec[], rng: Rng): Action {
   const anyTable = () => oneOf([...TABLES, ...given.slice(0, 2).map(({ name }) => name)], rng);
   const [op, table, column] = [oneOf(DDL_OPS, rng), anyTable(), oneOf(COLUMNS, rng)];

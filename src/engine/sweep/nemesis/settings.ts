@@ -15,12 +15,12 @@ type Choices = {
 };
 
 /**
- * A seed takes each variation in one of three cases, and these in one of two: without them an outage leaves no snapshot and no late answer,
- * and a short cut loses nothing.
+ * Variations that a seed takes with a chance of one in two instead of one in three. Without them an outage causes no snapshot and no late
+ * answer, and a short cut loses nothing.
  */
 const FREQUENT: readonly string[] = ['short logs', 'patient clients', 'no backlogs'];
 
-/** What an operator could set or a machine could be like, without giving up any guarantee. Each widens a window or opens a rare path. */
+/** Settings that an operator could choose or a machine could have, without giving up any guarantee. Each widens a race or opens a rare path. */
 function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Choices>> {
   const { max } = SETTINGS.client.rpcTimeoutUs.kind as { max: number };
   return {
@@ -50,7 +50,7 @@ function variationsOf({ client, cdc }: SystemConfig): Readonly<Record<string, Ch
   };
 }
 
-/** A setting that the document has chosen stays: it may be what the story or the sweep is about. */
+/** Draws variations of the settings. A setting that the document has chosen is kept, since it may be what the story or the sweep is about. */
 export function drawSettings(
   given: SystemConfig,
   needs: readonly Need[],

@@ -4,8 +4,8 @@ import type { Scene } from './aim.ts';
 import { duration, oneOf } from './chance.ts';
 
 /*
- * Trouble between a caller and a service that it depends on. A link drawn among all processes seldom carries anything, and a service
- * with several members answers through another.
+ * Faults between a caller and a service that it depends on. A link drawn among all processes seldom carries anything, and a service with
+ * several members would answer through another.
  */
 
 type Role = (process: ProcessRow) => boolean;
@@ -26,11 +26,14 @@ const CALLS: readonly [Call, ...Call[]] = [
 
 const isCapture: Role = ({ kind }) => kind === 'capture';
 
-/** Whatever a changefeed writes to. */
+/** True for a process that a changefeed writes to. */
 export const isTarget: Role = ({ kind, cluster }) =>
   kind === 'store' ? cluster !== 'upstream' : ['broker', 'object-store', 'sql-server'].includes(kind);
 
-/** Answers are lost, so that the caller repeats what is already done; or messages arrive when it has long gone on without them. */
+/**
+ * Returns faults between a caller and every member of a service. Either answers are lost, so that the caller repeats what is already done,
+ * or messages arrive long after the caller has moved on.
+ */
 function silence({ frame, aim, electionUs, rng }: Scene, isCaller: Role, isService: Role): readonly Action[] {
   const callers = frame.processes.filter(isCaller);
   const caller = (callers.find(({ id }) => id === aim.process) ?? oneOf(callers, rng))?.id;
@@ -51,7 +54,7 @@ function silence({ frame, aim, electionUs, rng }: Scene, isCaller: Role, isServi
     .map(({ id }) => ({ do: 'fault', id: '', ...faultOf(id) }));
 }
 
-/** Connections between all zones, and within them, break now and then. That loses single messages at moments which no cue knows. */
+/** Makes connections between and within all zones break now and then. That loses single messages at moments that no cue covers. */
 export function flakyNetwork({ frame, rng }: Scene): readonly Action[] {
   const zones = [...new Set(frame.processes.map(({ az }) => `az:${az}`))];
   const lossPpm = oneOf([3_000, 10_000, 30_000], rng);
@@ -64,7 +67,7 @@ export function flakyNetwork({ frame, rng }: Scene): readonly Action[] {
 
 export const silentTarget = (scene: Scene) => silence(scene, isCapture, isTarget);
 
-/** It loses its lease, its owner, or both. */
+/** Cuts a capture off so that it loses its lease, its owner, or both. */
 export const cutOffCapture = (scene: Scene) =>
   silence(
     scene,

@@ -6,13 +6,16 @@ import { DEFAULT_VIEW, POLICIES, SCOPES } from '../../../model/streaming/spec.ts
 import { US_PER_MS } from '../../../model/time.ts';
 import type { Frame } from '../../../model/frame.ts';
 
-/** A view that takes longer for a row is sped up when trouble ends. */
+/** A view that takes longer than this per row is sped up during healing. */
 const HEALTHY_ROW_US = US_PER_MS;
 
-/** A broker or a capture crashes in one of so many moves. */
+/** Each broker and capture crashes in one of this many moves. */
 const CHANGEFEED_CRASH_ONE_IN = 40;
 
-/** A move against each streaming cluster, and now and then their changefeed. Among so many processes the general draws would seldom hit one. */
+/**
+ * Draws a move against each streaming cluster, and now and then against their changefeed. Among so many processes, the general draws would
+ * seldom hit one.
+ */
 export function streamTrouble({ streams, processes }: Frame, rng: Rng): readonly Action[] {
   if (streams.length === 0) return [];
   const crashing = processes.filter(
@@ -27,7 +30,7 @@ export function streamTrouble({ streams, processes }: Frame, rng: Rng): readonly
   ];
 }
 
-/** Clusters side by side keep their scopes: they are there to be told apart. */
+/** Draws a move against one streaming cluster. Clusters side by side keep their scopes, since they exist to be compared. */
 function clusterTrouble(
   { id: stream, views, processes }: StreamRow,
   isAlone: boolean,
@@ -40,7 +43,7 @@ function clusterTrouble(
     return [{ do: away.health === 'down' ? 'restart' : 'resume', process: away.id }];
   if (views.length === 0) return [];
   const { name: view, process } = one(views);
-  // In `bank` or another database; a view that lacks the column makes the statement fail, as it would for an operator.
+  // The source is a view in `bank` or another database. One that lacks the column makes the statement fail, as it would for an operator.
   const source = () => one(views).name.replace(/^\w+$/, 'bank.$&');
   const query = () =>
     one([

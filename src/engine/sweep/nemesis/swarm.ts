@@ -10,55 +10,61 @@ import type { Trouble } from './troubles.ts';
 import { hasTargetServer, troublesOf } from './troubles.ts';
 import { type Branch, SOMETIMES_IDS, type SometimesId } from '../../../model/sometimes.ts';
 
-/** Trouble begins when the cluster has elected its leaders. */
+/** Faults begin at this time, when the cluster has elected its leaders. */
 const FROM_US = 600 * US_PER_MS;
 
-/** In election timeouts. Most failures come early, so most trials are short; some need several timeouts to pass. */
+/**
+ * The lengths of the fault phase to draw from, in election timeouts. Most failures come early, so most trials are short; some need several
+ * timeouts to pass.
+ */
 const LENGTHS = [2, 2, 3, 3, 4, 4, 4, 6, 6, 8, 8, 20] as const;
-/** Enough for two rounds of a theme that waits for an election. */
+/** A length in election timeouts that allows two rounds of a theme that waits for an election. */
 const ELECTION_ROUNDS = 8;
-/** Streaming clusters recover in seconds. */
+/** The shortest fault phase with streaming clusters, which take seconds to recover. */
 const STREAMING_US = 6 * US_PER_S;
-/** A sink that writes files has nothing to lose before its first flush, and shows the loss at a later one. */
+/**
+ * The fault phase lasts at least this many flush intervals: a file sink has nothing to lose before its first flush, and shows a loss at a
+ * later one.
+ */
 const FLUSH_ROUNDS = 3;
-/** Trouble goes on for so many election timeouts after the last step of a recovery is due. */
+/** Faults continue for this many election timeouts after the last step of a recovery is due. */
 const ENDING_ELECTIONS = 2;
-/** In election timeouts: a branch is about what comes right after its mark. */
+/** The lengths of a branch, in election timeouts. They are short because a branch explores what follows right after its coverage point. */
 const BRANCH_LENGTHS = [1, 2, 3, 4] as const;
-/** Half of the seeds strike at marks, and each of them at one mark in so many. */
+/** Half of the seeds strike at coverage points, and each of those picks one point in this many. */
 const MARKS_ONE_IN = 8;
 
 /**
- * What one seed concentrates on (Groce et al., "Swarm Testing", ISSTA 2012). With every kind of trouble at once, no kind would come
- * often enough to meet another at the right moment.
+ * The subset of faults that one seed concentrates on (Groce et al., "Swarm Testing", ISSTA 2012). With every kind of fault at once, no kind
+ * would come often enough to meet another at the right moment.
  */
 export interface Swarm {
   readonly fromUs: SimTime;
   readonly untilUs: SimTime;
-  /** Played round after round, beside the other troubles. */
+  /** The seed's main kind of trouble, which is played round after round beside the others. */
   readonly theme: Trouble | undefined;
   /** A second theme, for captures and their targets. */
   readonly downstream: Trouble | undefined;
-  /** It leaves the cluster and the load alone, so that rows keep coming and the trial is cheap. */
+  /** If true, the seed leaves the cluster and the load alone, so that rows keep coming and the trial is cheap. */
   readonly isDownstreamOnly: boolean;
   readonly troubles: readonly Trouble[];
   readonly cues: readonly Cue[];
-  /** The "sometimes" marks that it strikes at. */
+  /** The coverage points at which the nemesis strikes. */
   readonly marks: ReadonlySet<SometimesId>;
   /** The mean time between moves. */
   readonly gapUs: number;
-  /** How many moves may last at a time: with more, nothing would happen any more. */
+  /** How many moves may be in effect at once. With more, the cluster would make no progress at all. */
   readonly atOnce: number;
-  /** It keeps to one Region, and mostly to one store. */
+  /** If true, the moves keep to one Region, and mostly to one store. */
   readonly isFocused: boolean;
 }
 
-/** Unless a recovery follows, trouble stays within the first half of a run; the second is for healing and draining. */
+/** When faults end. Unless a recovery follows, they stay within the first half of a run; the second is for healing and draining. */
 function endOfTrouble(scenario: ScenarioDoc): SimTime {
   return Math.max(US_PER_S, Math.floor(scenario.untilUs / 2));
 }
 
-/** The longest among the sinks that write files; 0 without one. */
+/** The longest flush interval among the sinks that write files; 0 if there is none. */
 function flushIntervalOf({ cluster }: ScenarioDoc): number {
   const sinks = cluster.changefeeds.map(({ sink = '' }) => parseSinkUri(sink));
   return Math.max(
@@ -67,13 +73,16 @@ function flushIntervalOf({ cluster }: ScenarioDoc): number {
   );
 }
 
-/** Seeds take the themes in turn, so that even a short sweep has them all. One in each turn has none. */
+/** Seeds take the themes in turn, so that even a short sweep has them all. One seed in each cycle has no theme. */
 function themeOf(seed: number, all: readonly Trouble[]): Trouble | undefined {
   const themes = all.filter(({ asTheme, isDownstream }) => asTheme !== undefined && isDownstream !== true);
   return themes[seed % (themes.length + 1)];
 }
 
-/** The cluster and what is downstream of it hardly meet, so one trial can test both. Only these reach the rare cases of the latter. */
+/**
+ * Draws a second theme, for captures and targets. They hardly interact with the cluster's faults, so one trial can test both, and only such
+ * themes reach their rare cases.
+ */
 function downstreamOf(all: readonly Trouble[], rng: Rng): Trouble | undefined {
   const themes = all.filter(({ asTheme, isDownstream }) => asTheme !== undefined && isDownstream === true);
   return rng.chance(1, 4) ? undefined : oneOf(themes, rng);
@@ -96,11 +105,11 @@ function drawLength(
   );
 }
 
-/** `endingAt`: when the last step of the script's recovery is due; 0 without one. */
+/** Draws what a seed concentrates on. `endingAt` is when the last step of the script's recovery is due, or 0 if it has none. */
 export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?: Branch): Swarm {
   const every = troublesOf(scenario);
   const downstream = downstreamOf(every, rng.fork('downstream'));
-  // Any trial tests the cluster, and only a few have this kind of sink.
+  // Mostly test only the downstream side if there is a target server: every trial tests the cluster, but only a few have such a sink.
   const isDownstreamOnly =
     downstream !== undefined &&
     scenario.cluster.changefeeds.some(hasTargetServer) &&
@@ -152,7 +161,7 @@ export function drawSwarm(scenario: ScenarioDoc, rng: Rng, endingAt = 0, branch?
     ),
     troubles: [...kinds].map((kind) => ({ ...kind, weight: oneOf([1, 2, 4], rng) })),
     cues: [...new Set([...ofTheme, ...cues])],
-    // A theme needs a cluster that still serves.
+    // With a theme, other moves are rarer, because the theme needs a cluster that still serves.
     gapUs: Math.ceil((untilUs - fromUs) / oneOf(theme === undefined ? [8, 16, 32] : [2, 4, 8], rng)),
     atOnce: oneOf(theme === undefined ? [1, 2, 2, 3] : [1, 1, 2], rng),
     isFocused: rng.chance(1, 2),

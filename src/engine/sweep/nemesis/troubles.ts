@@ -20,29 +20,32 @@ import {
 } from './operations.ts';
 import { cutOffCapture, flakyNetwork, isTarget, silentService, silentTarget } from './silence.ts';
 
-/** Actions of one instant, which also end together. The nemesis names the faults among them. */
+/** Draws actions that happen at one instant and end together. The nemesis assigns ids to the faults among them. */
 export type Move = (scene: Scene) => readonly Action[];
 
-/** A load, or a variation of the settings, without which a kind of trouble seldom meets anything. */
+/** A load, or a variation of the settings, without which a kind of trouble seldom has any effect. */
 export type Need = 'raw keys' | 'transactions' | 'short logs' | 'patient clients' | 'frequent resolved ts';
 
-/** A kind of trouble. Each seed takes a few. */
+/** A kind of fault or operation that the nemesis can inject. Each seed uses a few. */
 export interface Trouble {
   readonly name: string;
-  /** How likely a seed is to take it. */
+  /** The relative chance that a seed uses this kind of trouble. */
   readonly weight: number;
   readonly move: Move;
-  /** Done to the same Region, a few times, while the move lasts. */
+  /** A second move, made a few times on the same Region while the first lasts. */
   readonly meanwhile?: Move;
-  /** It lasts until the others can have elected a new leader. */
+  /** If set, the move lasts until the other replicas can have elected a new leader. */
   readonly outlastsElection?: true;
-  /** It can be the theme of a seed, which then mostly has this load and these settings. */
+  /** If set, this trouble can be a seed's theme, and the seed then mostly has this load and these settings. */
   readonly asTheme?: readonly Need[];
-  /** As a theme it also begins at one of these cues: a hindrance that is already there often keeps the work from starting at all. */
+  /**
+   * The cues at which this trouble also begins when it is the theme. A fault that is already active often keeps an operation from starting
+   * at all.
+   */
   readonly alsoAt?: readonly string[];
-  /** It is aimed at captures or their targets. As a theme it is played beside one that is aimed at the cluster. */
+  /** If set, this trouble targets captures or their targets. As a theme it is played beside one that targets the cluster. */
   readonly isDownstream?: true;
-  /** What an operator does, as opposed to a failure. */
+  /** If set, this is an operator's action rather than a failure. */
   readonly isOperation?: true;
 }
 
@@ -58,7 +61,10 @@ const either =
   (scene) =>
     oneOf(moves, scene.rng)?.(scene) ?? [];
 
-/** PD runs one operator on a Region at a time. Two operations can only race if the first is cancelled while its store is at work on it. */
+/**
+ * Makes a move cancel the Region's PD operator first, half of the time. PD runs one operator per Region, so two operations race only if the
+ * first is cancelled while its store is still working on it.
+ */
 const overruling =
   (move: Move): Move =>
   (scene) =>
@@ -80,12 +86,12 @@ const TARGET_ERROR = must(
 
 const replicasOf = (scene: Scene) => (aimedRegion(scene)?.stores ?? []).map(storeProcess);
 
-/** Long enough for a few requests to meet, and mostly too short for a timeout. */
+/** Draws a delay long enough for a few requests to overlap, and mostly too short for a timeout. */
 const lag = ({ electionUs, rng }: Scene): number => duration(electionUs / 2, 5, rng);
 
 const crash: Move = ({ aim: { process } }) => [{ do: 'kill', process }];
 
-/** The links of a store to the other replicas, in one direction or both. Its clients still reach it. */
+/** Returns faults on the links from a store to the other replicas, in one direction or both. Its clients still reach it. */
 function peerLinks(
   scene: Scene,
   kind: string,
@@ -110,7 +116,7 @@ const depose: Move = (scene) => {
 };
 const slowPeers: Move = (scene) => peerLinks(scene, 'slow-link', { addUs: lag(scene) });
 
-/** The leader is the last to learn what its followers do. */
+/** Slows the links to the leader, so that it is the last to learn what its followers do. */
 const slowLeader: Move = (scene) => {
   const leader = aimedRegion(scene)?.leader ?? 0;
   if (leader === 0) return [];
@@ -121,7 +127,7 @@ const slowLeader: Move = (scene) => {
   );
 };
 
-/** A follower is down or cut off, and the others go on without it. */
+/** Kills or cuts off a follower, so that the others go on without it. */
 const loseFollower: Move = (scene) => {
   const row = aimedRegion(scene);
   const store = oneOf(row?.stores.filter((each) => each !== row.leader) ?? [], scene.rng);
@@ -141,7 +147,10 @@ const stallStore =
     fault('stall-lane', { process: aimedStore(scene)?.process ?? '', lane: oneOf(lanes, scene.rng) }),
   ];
 
-/** Often with slow clients: a transaction of a few milliseconds is seldom under way when a scan begins. */
+/**
+ * Stalls incremental scans, and often slows the clients too, since a transaction of a few milliseconds is seldom under way when a scan
+ * begins.
+ */
 const stallScans: Move = (scene) => {
   const from = scene.rng.chance(5, 6) ? oneOf(scene.frame.workloads, scene.rng)?.process : undefined;
   const addUs = duration(scene.electionUs / 16, 2, scene.rng);
@@ -190,7 +199,10 @@ const slowTarget: Move = (scene) => {
   ];
 };
 
-/** Not with the error that fails a changefeed for good: only an operator ends that, and it may come after the healing. */
+/**
+ * Makes a target refuse writes. Leaves out the error that fails a changefeed permanently: only an operator ends that, and it may come after
+ * the healing.
+ */
 const refuseWrites: Move = (scene) => {
   const { frame, rng } = scene;
   const target = oneOf(
@@ -221,7 +233,7 @@ const crashCapture: Move = ({ frame, rng }) => {
   return process === undefined ? [] : [{ do: 'kill', process }];
 };
 
-/** The engine refuses what the transport cannot do, such as repeating a message of a stream. */
+/** Drops, delays or duplicates one message. The engine refuses what the transport cannot do, such as duplicating a message of a stream. */
 const tamper: Move = ({ frame, aim, electionUs, rng }) => {
   const near = frame.flights.filter(({ from, to }) => from === aim.process || to === aim.process);
   const flight = oneOf(near.length > 0 ? near : frame.flights, rng);
@@ -262,7 +274,7 @@ const operation = (name: string, weight: number, list: Move): Trouble => ({
 
 const regionChange = overruling(anyOf(splits, merges, merges, transfers));
 
-/** Only with more than one replica. */
+/** The kinds of trouble that need more than one replica. */
 const REPLICATED: readonly Trouble[] = [
   operation('transfer', 4, transfers),
   operation('replicas', 2, replicaChanges),
@@ -290,7 +302,7 @@ const REPLICATED: readonly Trouble[] = [
   },
 ];
 
-/** Only with a changefeed. */
+/** The kinds of trouble that need a changefeed. */
 const CAPTURED: readonly Trouble[] = [
   { ...operation('changefeed', 3, changefeedOrders), isDownstream: true },
   { name: 'capture crash', weight: 2, move: crashCapture, isDownstream: true },
@@ -333,7 +345,7 @@ const CAPTURED: readonly Trouble[] = [
   },
 ];
 
-/** Those that can matter in this document. A new kind of fault takes part without an edit here. */
+/** Returns the kinds of trouble that can matter in this document. A new kind of fault is included without an edit here. */
 export function troublesOf({ cluster }: ScenarioDoc): readonly Trouble[] {
   return [
     operation('split', 3, splits),

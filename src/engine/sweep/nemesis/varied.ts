@@ -7,10 +7,10 @@ import { drawLoad } from './load.ts';
 import { drawSettings } from './settings.ts';
 import type { Swarm } from './swarm.ts';
 
-/** So that a theme also meets the load and the settings that nobody has thought of. */
+/** One seed in this many ignores its theme's needs, so that the theme also meets loads and settings that nobody has thought of. */
 const WITHOUT_NEEDS_ONE_IN = 8;
 
-/** The document with the load, settings and filters that a seed draws, and their names. */
+/** Returns the document with the load, settings and filters that a seed draws, and their names. */
 export function varied(given: ScenarioDoc, { theme, untilUs, isDownstreamOnly }: Swarm, rng: Rng) {
   const needs = rng.chance(1, WITHOUT_NEEDS_ONE_IN) ? [] : (theme?.asTheme ?? []);
   const { workload, names: ofLoad } = isDownstreamOnly
