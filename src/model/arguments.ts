@@ -9,10 +9,10 @@ import { parseDuration, US_PER_MS } from './time.ts';
  * first load. Loading them later would let a call without arguments overtake an earlier one.
  */
 
-/** Reads an argument, or says in one line what is wrong with it. */
+/** A validator: returns the parsed argument, or one line that says what is wrong with it. */
 export type Shape<T> = (name: string, input: unknown) => Result<T>;
 
-/** A value as it is shown in a message: JSON, cut short. */
+/** Formats a value for an error message: as JSON, truncated to 60 characters. */
 export function show(value: unknown): string {
   if (value === undefined) return 'nothing';
   const json = jsonOf(value);
@@ -29,7 +29,7 @@ function jsonOf(value: unknown): string {
   }
 }
 
-/** `read` answers undefined when the input is not what was expected. */
+/** Builds a validator from `read`, which returns undefined if the input is not what `expected` describes. */
 export function expecting<T>(expected: string, read: (input: unknown) => T | undefined): Shape<T> {
   return (name, input) => {
     const value = read(input);
@@ -37,7 +37,7 @@ export function expecting<T>(expected: string, read: (input: unknown) => T | und
   };
 }
 
-/** For a method that has no `Result` to refuse with. Going on silently would leave its caller in an endless loop. */
+/** Unwraps a result or throws, for a method that cannot return a `Result`. Ignoring the error would leave its caller in an endless loop. */
 export function orThrow<T>(result: Result<T>): T {
   if (!result.ok) throw new TypeError(result.error);
   return result.value;
@@ -53,7 +53,7 @@ export function wholeNumber(min: number, max: number): Shape<number> {
   );
 }
 
-/** Null also for an argument that is left out. */
+/** Makes a validator optional: both null and an omitted argument give null. */
 export function orNull<T>(shape: Shape<T>): Shape<T | null> {
   return (name, input) => (input === null || input === undefined ? ok(null) : shape(name, input));
 }
@@ -66,7 +66,7 @@ export const someObject = expecting('an object', (input) =>
   typeof input === 'object' && input !== null && !Array.isArray(input) ? (input as Fields) : undefined,
 );
 
-/** An object with these fields. Others are dropped. */
+/** Builds a validator for an object with the given fields. Other fields are dropped. */
 export function objectOf<T extends object>(shapes: {
   readonly [Field in keyof T]: Shape<T[Field]>;
 }): Shape<T> {
@@ -89,7 +89,7 @@ const region = orNull(wholeNumber(1, 1_000_000_000));
 
 const millis = expecting('milliseconds or a time such as "1.5s"', (input) => {
   if (typeof input === 'number') return input >= 0 ? input : undefined;
-  // Without a unit it would be seconds, in a field of milliseconds.
+  // A text needs a unit: a bare number would be parsed as seconds, but the field is in milliseconds.
   const us = typeof input === 'string' && !/\d\s*$/.test(input) ? parseDuration(input) : null;
   return us === null ? undefined : us / US_PER_MS;
 });
@@ -112,7 +112,7 @@ const conditionText = expecting(
   (input) => (typeof input === 'string' ? (conditionOf(input) ?? undefined) : undefined),
 );
 
-/** A condition as its text, or as an object. */
+/** Validates a stop condition, given as text or as an object. */
 export const runCondition: Shape<RunCondition> = (name, input) => {
   if (typeof input !== 'object' || input === null) return conditionText(name, input);
   const kind = conditionKind(name, input);

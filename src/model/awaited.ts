@@ -4,16 +4,19 @@ import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
 import type { SinkError } from './words/servers.ts';
 
-/** What a server has asked of another one and not got yet. Servers only list these; `engine/causes/` follows them. */
+/** A reply that a server is waiting for from another server. Servers only list these; `engine/causes/` follows them to a root cause. */
 export type AwaitedReply =
-  /** A timestamp or a route, from the member that it takes for PD's leader. */
+  /** Waiting for a timestamp or a route from `member`, which the caller believes to be PD's leader. */
   | {
       readonly on: 'pd';
       readonly member: ProcessId;
       readonly sentAt: SimTime;
       readonly isBackingOff: boolean;
     }
-  /** A call for an encoded key. `pd` tells the cluster, `region` is that of its route, and `store` is null during a backoff. */
+  /**
+   * Waiting for a request on an encoded key. `pd` identifies the cluster, `region` is the Region it was routed to, and `store` is null
+   * during a backoff.
+   */
   | {
       readonly on: 'region';
       readonly key: string;
@@ -23,11 +26,11 @@ export type AwaitedReply =
       readonly isRead: boolean;
       readonly sentAt: SimTime;
     }
-  /** The end of another transaction. */
+  /** Waiting for another transaction, which holds a lock on `key`, to end. */
   | { readonly on: 'lock'; readonly key: string; readonly startTs: Ts }
-  /** A pessimistic lock for this transaction. Only the store knows whether the request waits, and for whom. */
+  /** Waiting to be granted a pessimistic lock. Only the store knows whether the request is blocked, and by whom. */
   | { readonly on: 'grant'; readonly startTs: Ts }
-  /** A database, broker or object store. `error` ended an earlier try, and `retryAt` is null while a try is under way. */
+  /** Waiting for a database, broker or object store. `error` ended an earlier attempt, and `retryAt` is null during an attempt. */
   | {
       readonly on: 'target';
       readonly server: ProcessId;
@@ -38,11 +41,11 @@ export type AwaitedReply =
 /** A range whose resolved ts a capture waits for. */
 export interface AwaitedRange {
   readonly range: KeyRange;
-  /** Null while the range has to be subscribed again. */
+  /** The range's subscription at a store; null while the range has to be subscribed again. */
   readonly subscription: {
     readonly store: ProcessId;
     readonly requestId: number;
-    /** It may have been split or merged away since. */
+    /** The subscribed Region, which may have been split or merged away since. */
     readonly region: RegionId;
     readonly resolved: Ts;
     readonly since: SimTime;

@@ -4,11 +4,11 @@ import { ACCOUNTS, FIRST_COLUMNS } from './table-row.ts';
 import type { Table } from './table-row.ts';
 import type { Ts } from './ts.ts';
 
-/** A table that a document has from the start. */
+/** A table that exists from the start of a scenario. */
 export interface TableSpec {
   /** The table's name without its database, which is always `bank`. */
   readonly name: string;
-  /** Rows that count when an index is built. Nobody can read them. */
+  /** The number of rows that building an index has to process. These rows cannot be read. */
   readonly rows?: number;
 }
 
@@ -30,34 +30,34 @@ export interface DdlJob {
   readonly op: DdlOp;
   /** The column that is added, dropped or indexed. */
   readonly column?: string;
-  /** Null: it creates the table. */
+  /** The table before the job; null if the job creates it. */
   readonly before: Table | null;
-  /** Null: it drops the table. After TRUNCATE the table has another id. */
+  /** The table after the job; null if the job drops it. After TRUNCATE the table has a new id. */
   readonly after: Table | null;
-  /** The further tables of a RENAME, in their order. Each takes the next version. */
+  /** The other tables of a multi-table RENAME, in order. Each takes the next schema version. */
   readonly more?: readonly Pick<DdlJob, 'before' | 'after'>[];
 }
 
-/** A job whose row was committed at `ts`. Rows with that very commit ts still come before it. */
+/** A DDL job whose row was committed at `ts`. Data rows with the same commit ts are ordered before the job. */
 export interface DoneJob extends DdlJob {
   readonly ts: Ts;
 }
 
-/** Every definition that a table ever had. Frozen. */
+/** The schema history: every definition that any table ever had. Immutable. */
 export interface Catalogue {
   readonly initial: readonly Table[];
-  /** Ascending by ts. A RENAME of several tables is here as its steps. */
+  /** The finished DDL jobs, ascending by ts. A multi-table RENAME appears as one job for each table. */
   readonly jobs: readonly DoneJob[];
 }
 
-/** Of a document without `cluster.tables`. */
+/** The catalogue of a scenario without `cluster.tables`: only the accounts table. */
 export const ACCOUNTS_ONLY: Catalogue = { initial: [ACCOUNTS], jobs: [] };
 
 export function qualified(name: string): string {
   return `bank.${name}`;
 }
 
-/** The accounts are always there, and are listed only to give them `rows`. */
+/** Returns the tables that a run starts with. The accounts table always exists; `specs` lists it only to set its `rows`. */
 export function initialTables(specs: readonly TableSpec[] = []): readonly Table[] {
   const tables = [ACCOUNTS];
   for (const { name, rows } of specs) {
@@ -77,7 +77,7 @@ export function decodeJob(value: string): DdlJob {
   return JSON.parse(value) as DdlJob;
 }
 
-/** A RENAME of several tables as one job for each, which is how a changefeed executes it (tiflow: cdc/entry/schema_storage.go). */
+/** Splits a multi-table RENAME into one job for each table, which is how a changefeed executes it (tiflow: cdc/entry/schema_storage.go). */
 export function stepsOf({ more = [], ...first }: DdlJob): readonly DdlJob[] {
   return [first, ...more.map((step, i) => ({ ...first, ...step, version: first.version + 1 + i }))];
 }
@@ -86,7 +86,7 @@ export function lastVersionOf({ version, more = [] }: DdlJob): number {
   return version + more.length;
 }
 
-/** The same job again changes nothing. */
+/** Returns the catalogue with `job` committed at `ts`. Adding the same job again changes nothing. */
 export function withJob(catalogue: Catalogue, job: DdlJob, ts: Ts): Catalogue {
   if (catalogue.jobs.some(({ version }) => version === job.version)) return catalogue;
   const done = stepsOf(job).map((step) => ({
@@ -97,7 +97,7 @@ export function withJob(catalogue: Catalogue, job: DdlJob, ts: Ts): Catalogue {
   return { ...catalogue, jobs: [...catalogue.jobs, ...done].toSorted((a, b) => a.ts - b.ts) };
 }
 
-/** Ascending by id. */
+/** Returns the tables after `job` has run, ascending by id. */
 export function tablesAfter(tables: readonly Table[], job: DdlJob): readonly Table[] {
   if (job.more !== undefined) return stepsOf(job).reduce(tablesAfter, tables);
   const { before, after } = job;
@@ -105,17 +105,17 @@ export function tablesAfter(tables: readonly Table[], job: DdlJob): readonly Tab
   return after === null ? others : [...others, after].toSorted((a, b) => a.id - b.id);
 }
 
-/** Of every table so far, dropped ones included. */
+/** Returns the id of every table so far, including dropped tables. */
 export function tableIdsOf({ initial, jobs }: Catalogue): number[] {
   return [...new Set([...initial, ...jobs.flatMap(({ after }) => after ?? [])].map(({ id }) => id))];
 }
 
-/** With the jobs up to and including `ts`. */
+/** Returns the tables as they are after all DDL jobs up to and including `ts`. */
 export function tablesAt({ initial, jobs }: Catalogue, ts: number): readonly Table[] {
   return jobs.filter((job) => job.ts <= ts).reduce(tablesAfter, initial);
 }
 
-/** With the jobs up to and including `ts`; null before the table is created, and once it is dropped or truncated. */
+/** Returns a table's definition after all DDL jobs up to and including `ts`; null before it is created, and once it is dropped or truncated. */
 export function tableAt({ initial, jobs }: Catalogue, id: number, ts: number): Table | null {
   const last = jobs.findLast((job) => job.ts <= ts && touches(job, id));
   if (last === undefined) return initial.find((table) => table.id === id) ?? null;
@@ -127,7 +127,10 @@ export function lastDefinition({ initial, jobs }: Catalogue, id: number): Table 
   return jobs.findLast(({ after }) => after?.id === id)?.after ?? initial.find((table) => table.id === id);
 }
 
-/** `bank.journal` for the span `[t3_r0, t4_r0)`, and both for a part of that table; null for a span of no table. */
+/**
+ * Names a span after its table: `bank.journal` for `[t3_r0, t4_r0)`, and the name plus the range for part of a table. Null if the span is
+ * in no table.
+ */
 export function nameOfSpan(catalogue: Catalogue | undefined, span: string): string | null {
   const id = Number(/^\[t(\d+)_r/.exec(span)?.[1]);
   const table = catalogue && lastDefinition(catalogue, id);
@@ -144,12 +147,12 @@ export function endOfTable({ jobs }: Catalogue, id: number): DoneJob | undefined
   return jobs.find(({ before, after }) => before?.id === id && after?.id !== id);
 }
 
-/** It gives a table an id that no span pulls yet. */
+/** True if the job creates a table id, which no span replicates yet (CREATE or TRUNCATE). */
 export function makesTable({ before, after }: DdlJob): boolean {
   return after !== null && after.id !== before?.id;
 }
 
-/** It changes which tables there are by name, so all of them wait for it. */
+/** True if the operation changes the set of table names, so that every table must wait for it. */
 export function barsAllTables(op: DdlOp): boolean {
   return op === 'createTable' || op === 'renameTable';
 }
@@ -168,12 +171,12 @@ export function verbOf(op: DdlOp): string {
   return VERBS[op];
 }
 
-/** How sentences name a job: `ADD INDEX` and `bank.journal`. */
+/** Returns the verb and table by which messages name a DDL job, such as `ADD INDEX` and `bank.journal`. */
 export function nameOfJob({ op, before, after }: DdlJob): readonly [verb: string, table: string] {
   return [VERBS[op], (before ?? after)?.name ?? ''];
 }
 
-/** A capture subscribes the job table under this name, beside the spans of a changefeed. No id of a changefeed has a slash. */
+/** Returns the pseudo changefeed id under which a capture subscribes to the DDL job table. A real changefeed id has no slash. */
 export function jobChangefeedOf(changefeed: string): string {
   return `${changefeed}/ddl`;
 }
@@ -182,7 +185,7 @@ export function isJobChangefeed(name: string): boolean {
   return name.endsWith('/ddl');
 }
 
-/** The fields by which events name a job in a changefeed. */
+/** Returns the fields by which trace events identify a DDL job of a changefeed. */
 export function carriedJob(changefeed: string, job: DoneJob): CarriedJob {
   const [verb, table] = nameOfJob(job);
   return { changefeed, version: job.version, verb, table, ts: job.ts };

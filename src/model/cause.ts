@@ -8,24 +8,24 @@ import type {
   WaitStatement,
 } from './words/causes.ts';
 
-/** Why something is late. The engine finds it by following who waits for whom, and everything else prints it. */
+/** Why something is late. The engine finds the root cause by following who waits for whom; other code only prints it. */
 export interface Cause {
-  /** The root, as a clause. */
+  /** The root cause, as a clause of a sentence. */
   readonly says: CauseStatement;
-  /** The processes at the root: both ends of a link, or all that a majority lacks. Empty where it is no process. */
+  /** The processes at the root cause: both ends of a link, or all that a majority lacks. Empty if no process is the cause. */
   readonly who: readonly ProcessId[];
-  /** The id of the fault at the root, if there is one. */
+  /** The id of the fault that is the root cause, if there is one. */
   readonly fault: string | null;
-  /** When the root began. For a step of a recovery that keeps no time: when the wait began. */
+  /** When the root cause began. For a recovery step that records no start time, when the wait began. */
   readonly sinceMs: number;
   readonly end: CauseEnd;
-  /** When the timer behind `end` runs out; null without one. */
+  /** When the timer that ends the wait expires; null if no timer ends it. */
   readonly endsAtMs: number | null;
-  /** What lies between the symptom and the root, outermost first. */
+  /** The waits between the symptom and the root cause, outermost first. */
   readonly chain: readonly ChainLink[];
 }
 
-/** What can end a wait: a timer, a step that is under way, or nothing until somebody acts. */
+/** What can end a wait, each classified as a timer, a step in progress, or an action that somebody must take. */
 export const CAUSE_ENDS = {
   election: 'timer',
   'pd-election': 'timer',
@@ -38,11 +38,11 @@ export const CAUSE_ENDS = {
   restart: 'action',
   resume: 'action',
   heal: 'action',
-  /** The fault lets everything through, but late. */
+  /** Healing a fault that only delays work and blocks nothing. */
   'heal-delay': 'action',
   recovery: 'action',
   change: 'action',
-  /** A named transaction is idle. */
+  /** Ending a named transaction that is idle. */
   commit: 'action',
   unknown: 'unknown',
 } as const;
@@ -53,12 +53,12 @@ export function needsAction({ end }: Pick<Cause, 'end'>): boolean {
   return CAUSE_ENDS[end] === 'action';
 }
 
-/** Nothing gets through until somebody acts. */
+/** True if the cause blocks all progress until somebody acts. */
 export function isDeadEnd(cause: Cause | null): boolean {
   return cause !== null && needsAction(cause) && cause.end !== 'heal-delay';
 }
 
-/** Only a lost majority has more than one. */
+/** Returns the root causes of a wait. Only a lost majority has more than one. */
 export function rootsOf({ says }: Pick<Cause, 'says'>): readonly RootStatement[] {
   return says[0] === 'cause.several' ? says[1] : [says];
 }
@@ -67,20 +67,20 @@ export function haveSameRoot(a: Pick<Cause, 'says'>, b: Pick<Cause, 'says'>): bo
   return a.says.join() === b.says.join();
 }
 
-/** The innermost link of a kind. */
+/** Returns the innermost link of the given kind in a cause's chain. */
 export function linkOf<K extends ChainLink[0]>({ chain }: Pick<Cause, 'chain'>, kind: K) {
   return chain.findLast((link): link is Extract<ChainLink, readonly [K, ...unknown[]]> => link[0] === kind);
 }
 
-/** Something that waits now. */
+/** Something that is waiting now, such as writes or a changefeed, with the cause. */
 export interface Wait {
   readonly what: WaiterStatement;
   readonly cause: Cause;
-  /** Writes that fail at once, while their store waits. */
+  /** True if the writes fail at once instead of waiting, while their store waits. */
   readonly refused?: true;
 }
 
-/** Everything that waits, what the application feels first. */
+/** Returns every current wait, starting with those that the application notices. */
 export function waitsOf({ service, reads, delivery, notCarriedOut }: Outcome): Wait[] {
   const wait = (what: WaiterStatement, cause: Cause | null) => (cause === null ? [] : [{ what, cause }]);
   return [
@@ -91,7 +91,7 @@ export function waitsOf({ service, reads, delivery, notCarriedOut }: Outcome): W
   ];
 }
 
-/** Who waits, why, and until what, as one sentence. It has no duration, so it does not change with every frame. */
+/** Describes in one sentence who waits, why, and until what. The sentence has no duration, so it does not change with every frame. */
 export function tellWait({ what, cause, refused }: Wait): WaitStatement {
   if (refused === true && what[0] === 'waiter.writes') return ['wait.refused', what[1], cause.says];
   if (cause.end === 'step') return ['wait.while', what, cause.says];

@@ -15,11 +15,11 @@ export type ActionOf = {
  */
 export type Action = ActionOf[ActionKind];
 
-/** A command with its moment. `seq` breaks ties: commands at one time run in this order. */
+/** An action with the time at which it runs. */
 export interface TimedCommand {
   readonly at: SimTime;
   readonly action: Action;
 }
 
-/** To what length the value of a typed `put` can be padded. */
+/** The greatest length to which the value of a typed `put` can be padded. */
 export const TYPED_VALUE_BYTES_MAX = 16 * 1_048_576;

@@ -1,6 +1,6 @@
 import type { Table } from './table-row.ts';
 
-/** How far somebody has followed a database: so many transactions, which were these. */
+/** How much of a SQL database's history a reader has seen: the number of transactions, and a digest of them. */
 export interface Followed {
   readonly length: number;
   readonly digest: number;
@@ -10,9 +10,9 @@ export const NOTHING_FOLLOWED: Followed = { length: 0, digest: 0 };
 
 /** What a simulated SQL database has executed. */
 export interface Committed extends Followed {
-  /** The first of `txns`; 0 where the one who asked has followed another run, or comes from later. */
+  /** The index of the first of `txns`; 0 if the caller's position is from another run or from a later time. */
   readonly from: number;
-  /** Those that it began with. Absent: the accounts. */
+  /** The tables that the database started with; only the accounts table if absent. */
   readonly tables?: readonly Table[];
   /** The statements of each transaction, in order. */
   readonly txns: readonly (readonly string[])[];

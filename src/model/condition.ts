@@ -1,42 +1,42 @@
 import type { ProcessId, RegionId } from './ids.ts';
 import { parseDuration, US_PER_MS } from './time.ts';
 
-/** Lags and latencies that a run can be stopped by. */
+/** The lags and latencies for which a stop condition can set a limit. */
 export type WatchedLag = 'write' | 'resolved-ts' | 'checkpoint';
 
-/** What a run can be played up to, as data: the page asks for it and the engine recognises it. */
+/** A condition at which playback stops, as data: the page asks for it and the engine recognises it. */
 export type RunCondition =
-  /** A peer becomes leader: of this Region, or of any. */
+  /** Stops when a peer becomes leader of `region`, or of any Region if that is null. */
   | { readonly on: 'leader'; readonly region: RegionId | null }
-  /** A check is violated. */
+  /** Stops when a check is violated. */
   | { readonly on: 'violation' }
-  /** A write took longer than this, or a sampled lag of the changefeed furthest behind is above it. */
+  /** Stops when a write's latency, or a sampled lag of the changefeed furthest behind, exceeds `aboveMs`. */
   | { readonly on: 'lag'; readonly of: WatchedLag; readonly aboveMs: number }
-  /** The next caption of the story. */
+  /** Stops at the next caption of the story. */
   | { readonly on: 'caption' }
-  /** A line of the log contains these words, in upper or lower case. */
+  /** Stops at a log line that contains `words`, ignoring case. */
   | { readonly on: 'log'; readonly words: string }
-  /** Anything that concerns this Region or this process. */
+  /** Stops at any event that concerns this Region or this process. */
   | { readonly on: 'thing'; readonly region: RegionId | null; readonly process: ProcessId | null };
 
-/** A condition as programs give it: its text, or an object in which the limit of a lag may be a text such as `'1.5s'`. */
+/** A stop condition as programs pass it: text, or an object in which a lag's limit may be text such as `'1.5s'`. */
 export type Condition =
   | string
   | RunCondition
   | { readonly on: 'lag'; readonly of: WatchedLag; readonly aboveMs: string };
 
-/** Null where a text cannot be read. */
+/** Converts a condition from a program into a `RunCondition`; null if its text cannot be parsed. */
 export function readCondition(given: Condition): RunCondition | null {
   if (typeof given === 'string') return conditionOf(given);
   if (given.on !== 'lag' || typeof given.aboveMs !== 'string') return given as RunCondition;
-  // Without a unit it would be seconds, in a field of milliseconds.
+  // A text needs a unit: a bare number would be parsed as seconds, but the field is in milliseconds.
   const aboveUs = /\d\s*$/.test(given.aboveMs) ? null : parseDuration(given.aboveMs);
   return aboveUs === null ? null : { ...given, aboveMs: aboveUs / US_PER_MS };
 }
 
 export const LAGS: readonly WatchedLag[] = ['write', 'resolved-ts', 'checkpoint'];
 
-/** A condition from text: `leader`, `leader region=3`, `violation`, `lag checkpoint 500ms`, `log split`. Null for anything else. */
+/** Parses a stop condition such as `leader`, `leader region=3`, `violation`, `lag checkpoint 500ms` or `log split`; null if it is invalid. */
 export function conditionOf(text: string): RunCondition | null {
   const [word = '', ...rest] = text.trim().split(/\s+/);
   const tail = rest.join(' ');

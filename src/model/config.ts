@@ -15,7 +15,7 @@ export type TxnConfig = SystemConfig['txn'];
 export type NetConfig = SystemConfig['net'];
 export type DiskConfig = SystemConfig['disk'];
 
-/** What RawKV costs a changefeed, and tables do not need. */
+/** The mechanisms that delay a changefeed of RawKV, and that a changefeed of tables does not need. */
 export interface RawDelays {
   /** Stores cache timestamps from their start, as under API V2. Otherwise they ask PD for each. */
   readonly cachesTimestamps: boolean;
@@ -33,23 +33,23 @@ export interface RuleSet {
   readonly on?: readonly string[];
 }
 
-/** Decides, each time that a server consults one rule, whether it holds. `engine/fork` switches a rule on in mid-run with it. */
+/** Decides, each time that a server consults one rule, whether the rule holds. `engine/fork` uses it to switch a rule on in mid-run. */
 export interface RuleSwitch {
   readonly rule: string;
   consult(): boolean;
 }
 
-/** A document never has a switch. */
+/** The rules of a running simulation: the scenario's rules, and optionally a switch, which a document never has. */
 export interface RunRules extends RuleSet {
   readonly switch?: RuleSwitch;
 }
 
-/** A rule of the real systems: it holds unless it is switched off. */
+/** True if a rule of the real systems holds, which it does unless it is switched off. */
 export function ruleOn(rules: RunRules, id: string): boolean {
   return rules.switch?.rule === id ? rules.switch.consult() : !rules.off.includes(id);
 }
 
-/** A rule that the real systems lack: it holds only where it is switched on. */
+/** True if a rule that the real systems lack holds, which it does only if it is switched on. */
 export function extraRuleOn(rules: RunRules, id: string): boolean {
   return rules.switch?.rule === id ? rules.switch.consult() : (rules.on ?? []).includes(id);
 }

@@ -3,31 +3,31 @@ import type { SimTime } from './time.ts';
 import type { Obstacle } from './waterfall.ts';
 
 export interface CostCause extends Obstacle {
-  /** When it first held. */
+  /** When this cause first applied. */
   readonly from: SimTime;
-  /** Something was broken or stopped. Any other cause is a step of a recovery, or ordinary work. */
+  /** True if something was broken or stopped. Any other cause is a recovery step or ordinary work. */
   readonly isFailure: boolean;
 }
 
 export interface Peak extends LagPoint {
-  /** The usual lag at that time. */
+  /** The normal lag at the time of the peak, for comparison. */
   readonly usualUs: number;
 }
 
 /** An outage of writes or of a reader, or a spike in the lag of a changefeed or view, with what caused it. */
 export interface Cost {
   readonly of: 'writes' | 'reader' | 'changefeed' | 'view';
-  /** As in the outcome; '' for writes. */
+  /** The id of the reader, changefeed or view, as in the outcome; '' for writes. */
   readonly id: string;
   readonly from: SimTime;
   readonly to: SimTime;
   /** The highest point of a spike; null for an outage. */
   readonly peak: Peak | null;
-  /** One or two, the main one first. */
+  /** One or two causes, the main one first. */
   readonly causes: readonly CostCause[];
 }
 
-/** Spikes by their peaks, and outages by their lengths. */
+/** Sorts costs in descending order: lag spikes by their peak, and outages by their length. */
 export function greatestFirst(costs: readonly Cost[]): Cost[] {
   const sizeOf = ({ peak, from, to }: Cost) => peak?.us ?? to - from;
   return costs.toSorted((a, b) => sizeOf(b) - sizeOf(a));

@@ -3,7 +3,7 @@ import { english } from './words/index.ts';
 import { englishLines } from './words/log/index.ts';
 import { lineOf } from './words/log/lines.ts';
 
-/** A trace event in plain English: for the terminal, for files, and for whoever searches the log. */
+/** Describes a trace event in English, for the terminal, for files and for searching the log. */
 export function describe(event: TraceEvent): string {
   return lineOf(event, englishLines, english);
 }

@@ -5,16 +5,16 @@ import type { Ts } from './ts.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 import type { ToolError } from './words/tools.ts';
 
-/** What a disaster would cost, at moments at which none happened. */
+/** Types of a disaster drill, which works out what a disaster would have cost at a moment when none happened. */
 
-/** A transaction, or a raw write, that its client was told is committed and that the second cluster lacks wholly or in part. */
+/** A transaction or raw write that was acknowledged to its client, but that the downstream cluster lacks wholly or in part. */
 export interface MissingTxn {
   readonly ts: Ts;
   readonly keys: readonly string[];
   readonly missing: readonly string[];
 }
 
-/** How far changes have come on their way, in its order. TS_ZERO: nothing has, or the changefeed has no such stage. */
+/** The watermarks of a changefeed, in pipeline order. One is TS_ZERO if nothing has reached its stage, or the changefeed has no such stage. */
 export const WATERMARKS = ['pulled', 'flushed', 'durable', 'applied', 'checkpoint', 'syncpoint'] as const;
 export type Watermark = (typeof WATERMARKS)[number];
 
@@ -23,27 +23,27 @@ export type DrillWay = (typeof DRILL_WAYS)[number];
 
 export type DataLoss = Pick<RecoveryReport, 'rpoMs' | 'lostTxns' | 'tornTxns'>;
 
-/** What is known of a moment without playing a recovery. */
+/** What a disaster at one moment would lose, as far as that is known without simulating a recovery. */
 export interface Prospect {
   readonly at: SimTime;
   readonly marks: Readonly<Record<Watermark, Ts>>;
-  /** Of the newest syncpoint. */
+  /** The downstream timestamp (secondary ts) of the newest syncpoint. */
   readonly secondaryTs: Ts;
-  /** Null: that way is closed, or only a rehearsal can tell. */
+  /** The data loss for each recovery method; null if the method is unavailable, or if only simulating it can tell. */
   readonly losses: Readonly<Record<DrillWay, DataLoss | null>>;
 }
 
-/** One way, played to its end on a copy of the run. */
+/** The result of one recovery method, simulated to its end on a copy of the run. */
 export interface Rehearsal {
   readonly way: DrillWay;
-  /** Null where the way could not be begun. */
+  /** The recovery's report; null if the recovery could not start. */
   readonly report: RecoveryReport | null;
   readonly refusal: RefusalStatement | ToolError | null;
-  /** The oldest ones. */
+  /** The oldest of the transactions that the downstream cluster lacks after the recovery. */
   readonly missing: readonly MissingTxn[];
-  /** Of an undo. */
+  /** The SQL that an undo recovery ran. */
   readonly sql: string;
-  /** Those of the run in which this happens. */
+  /** The commands of a run in which this disaster and recovery happen. */
   readonly commands: readonly ({ readonly at: SimTime } & Action)[];
   readonly violations: number;
 }

@@ -8,19 +8,19 @@ import type { WriteRefusal } from './target-errors.ts';
 export type Effect =
   /** Nothing passes from `from` to `to`; each is a process or a whole AZ (`az:az-1`). One-way: give both for a cut. */
   | { readonly type: 'link-cut'; readonly from: Endpoint; readonly to: Endpoint }
-  /** Adds latency to each message on the way. */
+  /** Adds latency to each message from `from` to `to`. */
   | { readonly type: 'link-slow'; readonly from: Endpoint; readonly to: Endpoint; readonly addUs: number }
   /** Each message breaks its connection with this chance (loss on a TCP stream shows as a reset). */
   | { readonly type: 'link-lossy'; readonly from: Endpoint; readonly to: Endpoint; readonly lossPpm: number }
   /** Every fsync takes this much longer. */
   | { readonly type: 'disk-slow'; readonly process: ProcessId; readonly addUs: number }
-  /** No fsync completes while this lasts. */
+  /** No fsync of the process completes while this effect is active. */
   | { readonly type: 'disk-stalled'; readonly process: ProcessId }
-  /** Every fsync completes, and a crash takes the disk back to when this began. */
+  /** Every fsync reports success, but a crash resets the disk to its state when this effect began. */
   | { readonly type: 'disk-lies'; readonly process: ProcessId }
-  /** A target answers some writes with an error. */
+  /** A sink's target answers some writes with an error. */
   | ({ readonly type: 'writes-refused'; readonly process: ProcessId } & WriteRefusal)
-  /** The wall clock is off by this much; drift in parts per million on top. */
+  /** The wall clock is off by `offsetUs`, and also drifts by `driftPpm` parts per million. */
   | {
       readonly type: 'clock-skew';
       readonly process: ProcessId;
@@ -29,7 +29,7 @@ export type Effect =
     }
   /** A local worker takes this much longer for each batch, which is all the work that waits when it begins. */
   | { readonly type: 'lane-slow'; readonly process: ProcessId; readonly lane: string; readonly addUs: number }
-  /** A local worker (apply, cdc …) stops taking work: all of it, or only what bears `tag`. */
+  /** A local worker (apply, cdc …) stops taking work: all of it, or only work tagged with `tag`. */
   | {
       readonly type: 'lane-stalled';
       readonly process: ProcessId;
@@ -37,10 +37,10 @@ export type Effect =
       readonly tag?: string;
     };
 
-/** The tag of work done for one Region, on whichever lane. */
+/** Returns the tag that marks work for one Region, on any lane. */
 export function regionTag(region: RegionId): string {
   return `region:${region}`;
 }
 
-/** `store-1`, or `az:az-1` for every process of a zone. */
+/** One end of a link: a process such as `store-1`, or `az:az-1` for every process of a zone. */
 export type Endpoint = ProcessId | `az:${ZoneId}`;

@@ -1,15 +1,15 @@
-/** The letters that are kept before the place where two texts differ. */
+/** The number of characters that an excerpt keeps before the position at which two texts differ. */
 const LEAD = 8;
 
 const uncut = (text: string): string => text.replace(/…$/, '');
 
-/** Whether two texts differ, as far as can be told: either may have been cut, and then ends in `…`. */
+/** True if two texts certainly differ. Either may have been truncated, and then ends in `…`. */
 export function differ(a: string, b: string): boolean {
   const isCutFrom = (cut: string, whole: string) => cut.endsWith('…') && whole.startsWith(uncut(cut));
   return a !== b && !isCutFrom(a, b) && !isCutFrom(b, a);
 }
 
-/** At most `max` letters of a text: its beginning, or, if one of `others` begins the same, the place where they differ. */
+/** Returns at most `max` characters of a text: its beginning, or, if one of `others` begins the same, the part where they differ. */
 export function excerpt(text: string, max: number, others: readonly (string | null)[] = []): string {
   if (text.length <= max) return text;
   const letters = Array.from(text);

@@ -1,8 +1,8 @@
 import type { EventOf, TraceKind } from './trace.ts';
 
 /**
- * What only explains a run, and is left out of its fingerprint: whole records of a kind, or some of their fields. Links carry digits of
- * the fingerprint, and a better explanation must not make the page report a different run.
+ * The trace records and fields that only explain a run, and are left out of its fingerprint. Links carry digits of the fingerprint, and a
+ * better explanation must not make the page report a different run.
  *
  * Listing a kind or a field that is already hashed changes the fingerprint of every run that has it.
  */

@@ -1,16 +1,16 @@
 import type { Effect } from './outcome.ts';
 import type { Report } from './report.ts';
 
-/** A number that two reports have, or one of them. */
+/** One metric of two compared reports, `a` and `b`. A report that lacks the metric has null. */
 export interface Figure {
   readonly name: string;
   readonly a: number | null;
   readonly b: number | null;
-  /** b to a; null where one of them has no figure or a is 0. */
+  /** `b / a`; null if either is missing or `a` is 0. */
   readonly ratio: number | null;
 }
 
-/** One side of a comparison: what it changes, as flags of the command line, and what came of it. */
+/** One side of a comparison: its changes, as command-line flags, and the resulting report. */
 export interface Variant {
   readonly flags: string;
   readonly report: Report;
@@ -20,9 +20,9 @@ export interface Variant {
 export interface CompareReport extends Pick<Report, 'scenario' | 'seed'> {
   readonly a: Variant;
   readonly b: Variant;
-  /** What differs beyond chance; empty when nothing does. */
+  /** The differences that exceed chance; empty if there are none. */
   readonly effects: readonly Effect[];
-  /** Every number of both reports, judged by nobody. */
+  /** Every number of both reports, with no test of whether a difference is significant. */
   readonly figures: readonly Figure[];
 }
 
@@ -39,10 +39,10 @@ export function compareReport(a: Variant, b: Variant, effects: readonly Effect[]
   };
 }
 
-/** Said of the run as a whole or of this machine: nothing to compare. */
+/** Report fields that are not compared, because they describe the run's setup or the host machine. */
 const APART: readonly string[] = ['seed', 'timers', 'wallMs'];
 
-/** Every number of two reports under its path, a reader's under its id; a figure that only one of them has is there too. */
+/** Pairs up every number of two reports by its path, with a reader's numbers under its id. A number that only one report has is included. */
 export function figuresOf(a: Report, b: Report): readonly Figure[] {
   const left = numbersOf(a);
   const right = numbersOf(b);
@@ -65,7 +65,7 @@ function numbersOf(report: Report): ReadonlyMap<string, number> {
   };
   for (const [name, value] of Object.entries(report)) {
     if (!APART.includes(name)) visit(value, name);
-    // Beside their sums in the outcome, and not behind every kind of message.
+    // Lists each reader's numbers next to their totals in the outcome, not after the long list of message kinds.
     if (name === 'outcome') for (const reader of report.reads ?? []) visit(reader, `reads.${reader.id}`);
   }
   for (const { views, restarts, ...stream } of report.streaming ?? []) {

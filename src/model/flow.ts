@@ -4,34 +4,34 @@ import type { ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { SpanState } from './trace.ts';
 
-/** What a message carries. The page puts it into words. */
+/** The content of a message, as data. The page formats it as text. */
 export interface MessageContent {
-  /** A key of the page's labels, or else the message's kind. */
+  /** The key of the page's label for the message, or else the message's kind. */
   readonly what: string;
-  /** What it is about, such as the types of its entries or the name of an error. */
+  /** What the message is about, such as the types of its entries or the name of an error. */
   readonly of: readonly string[];
-  /** As the real system calls it, such as `MsgTimeoutNow`. */
+  /** The message's name in the real system, such as `MsgTimeoutNow`. */
   readonly name: string;
   readonly facts: readonly (readonly [name: MessageFact, value: string])[];
 }
 
 export type MessageFact = 'region' | 'term' | 'index' | 'commit' | 'ts' | 'key';
 
-/** A command, and those steps of its sentence that have been found. */
+/** Requests the sequence diagram of a command: its action, and the steps of its narration that have been found in the trace. */
 export interface FlowSpec {
   readonly action: Action;
   readonly from: SimTime;
-  /** `record` is the number of the trace record in which the step was found, if that is known. */
+  /** The steps of the command. `record` is the number of the trace record in which a step was found, if known. */
   readonly steps: readonly { readonly at: SimTime; readonly record?: number }[];
 }
 
-/** Something that a flow draws. If nothing was drawn for a while before it, `timer` is the kind of timer that ended that wait, or ''. */
+/** An item of a sequence diagram. If a pause precedes it, `timer` is the kind of timer that ended the pause, or ''. */
 export interface FlowEvent {
   readonly at: SimTime;
   readonly timer: string;
 }
 
-/** One message, which was sent `at` that moment. Of a Raft batch, it is the part for one Region. */
+/** One message of a sequence diagram, sent at `at`. For a Raft batch, only the part for one Region. */
 export interface FlowArrow extends FlowEvent {
   readonly seq: number;
   readonly from: ProcessId;
@@ -40,11 +40,11 @@ export interface FlowArrow extends FlowEvent {
   readonly fate: 'arrives' | 'lost' | 'waits';
   readonly family: FlightFamily;
   readonly content: MessageContent;
-  /** Above 1, it also stands for its repeats up to the next step. */
+  /** The number of messages that this arrow represents: itself and its repeats up to the next step. */
   readonly count: number;
 }
 
-/** What a process is to the flow's subject, until its next change. */
+/** A process's role for the Regions and spans that a sequence diagram is about, until the role next changes. */
 export interface FlowRole {
   readonly health: ProcessHealth;
   readonly leads: readonly RegionId[];
@@ -57,17 +57,17 @@ export interface FlowLane {
   /** A process, or `pd`, `etcd` or `downstream` for several that share the lane. */
   readonly id: string;
   readonly processes: readonly ProcessId[];
-  /** The first role is from before the command. A shared lane has none. */
+  /** The process's roles over time, starting with its role before the command. A shared lane has none. */
   readonly roles: readonly (FlowEvent & FlowRole)[];
 }
 
 /** The messages of one command, as a sequence diagram shows them. */
 export interface Flow {
   readonly lanes: readonly FlowLane[];
-  /** In the order in which they were sent. */
+  /** The messages, in the order in which they were sent. */
   readonly arrows: readonly FlowArrow[];
-  /** One for each step of the spec. `process` is '' if the step happened in none. */
+  /** One mark for each step of the `FlowSpec`. `process` is '' if the step belongs to no process. */
   readonly marks: readonly (FlowEvent & { readonly process: ProcessId })[];
-  /** All messages that were sent from the command to its last step. */
+  /** The total number of messages sent between the command and its last step. */
   readonly sent: number;
 }

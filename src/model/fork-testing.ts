@@ -58,7 +58,7 @@ export function violationOf(time: number, id: ViolationStatement[0], ...paramete
   return { at: ms(time), check: id.slice(0, id.indexOf('.')), says: says as ViolationStatement };
 }
 
-/** `way` is like `store-1>store-2`. */
+/** A message along `way`, which is like `store-1>store-2`. */
 export function messageOf(kind: string, way: string, sent: number, arrived: number): SentMessage {
   const [from = '', to = ''] = way.split('>');
   return { kind, from, to, sentAt: ms(sent), at: ms(arrived) };

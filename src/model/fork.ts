@@ -4,16 +4,16 @@ import type { SimTime } from './time.ts';
 import type { EventOf } from './trace.ts';
 import type { ViolationStatement } from './words/violations/index.ts';
 
-/** A violation, as it happened. */
+/** A violation of a check, with the time at which it happened. */
 export interface Harm {
   readonly at: SimTime;
   readonly check: string;
   readonly says: ViolationStatement;
-  /** A command, such as a disk that lies, has forfeited the guarantee. The run reports this as damage, and its trace has no record of it. */
+  /** True if a command, such as a lying disk, forfeited the guarantee. The run reports this as damage, and its trace has no record of it. */
   readonly isForfeited?: boolean;
 }
 
-/** The kinds of events that a card can show. Each has a plain sentence in every language. */
+/** The kinds of trace events that a card of "Why it broke" can show. Each has a plain sentence in every language. */
 export type CardKind =
   | 'fault.began'
   | 'process.crashed'
@@ -113,27 +113,27 @@ export interface SentMessage {
   readonly to: ProcessId;
   readonly sentAt: SimTime;
   readonly at: SimTime;
-  /** What a slow batch of Raft messages holds. */
+  /** The Region and type of each message in a slow Raft batch. */
   readonly batch?: readonly (readonly [region: number, type: string])[];
 }
 
-/** One moment of one process. */
+/** One card of "Why it broke": the events of one process at one moment. */
 export interface Card {
   readonly at: SimTime;
-  /** Empty for a fault that is no single process's. */
+  /** The process of the card's events; empty for a fault that affects no single process. */
   readonly process: ProcessId;
-  /** The rule's step may have none, since an omission leaves no record. Faults of one moment share a card. */
+  /** The card's events. The rule's step may have none, since an omission leaves no record. Simultaneous faults share a card. */
   readonly events: readonly CardEvent[];
   readonly isStep: boolean;
-  /** When its faults ended, if that was before the harm. */
+  /** When the card's faults ended, if that was before the violation. */
   readonly healedAt: SimTime | null;
-  /** When its store applied the write that it proposes. */
+  /** When the store applied the write whose proposal the card shows. */
   readonly appliedAt: SimTime | null;
-  /** The messages that led to it, oldest first. */
+  /** The messages that led to the card's events, oldest first. */
   readonly messages: readonly SentMessage[];
 }
 
-/** Messages that lead from one card to a later one, both by index. */
+/** Messages that lead from one card to a later one. `from` and `to` are indexes of cards. */
 export interface Arrow {
   readonly from: number;
   readonly to: number;
@@ -142,49 +142,52 @@ export interface Arrow {
 
 /** Why a run without a rule failed: one history, and its two endings. */
 export interface Fork {
-  /** In the order of the run. At most one is the rule's step, and none if no step was confirmed. */
+  /** The cards, in the order of the run. At most one is the rule's step, and none is if no step was confirmed. */
   readonly cards: readonly Card[];
   readonly arrows: readonly Arrow[];
   /**
-   * The commands that the harm needs, by their places in the document: `all` of them, and the `commands` that no card shows. Unless
-   * `isProved`, the search has reached its bound, and they are only those that it has not ruled out.
+   * The commands needed for the violation, as indexes in the document: `all` of them, and the `commands` that no card shows. If `isProved`
+   * is false, the search hit its limit, and these are only the commands that it has not ruled out.
    */
   readonly needs: {
     readonly all: readonly number[];
     readonly commands: readonly number[];
     readonly isProved: boolean;
   };
-  /** Null unless the failure is a race. */
+  /** The operations that raced; null unless the failure is a race. */
   readonly history: History | null;
-  /** The violation that the cards lead to. The harm of the headline is the same, or a later one. */
+  /** The violation that the cards lead to. The violation in the headline is the same or a later one. */
   readonly origin: Harm;
-  /** What happens with the rule from its step on. */
+  /** The cards of the other ending, in which the rule holds from its step on. */
   readonly instead: readonly Card[];
-  /** How the run ends with the rule from its step on, or without a step from its start. `spared`: other checks still fail. `later`: the same one does, but later. */
+  /**
+   * How the run ends if the rule holds from its step on, or from the start if there is no step. `spared`: only other checks still fail.
+   * `later`: the same check fails, but later.
+   */
   readonly ending: 'clean' | 'spared' | 'later' | 'harmed';
 }
 
-/** What runs with each missing rule have shown. */
+/** Which disabled rule would have prevented a violation, as found by rerunning with each rule switched on. */
 export interface RuleVerdict {
   /** The run's first violation, or else its first finding of damage; null if it has neither, or if the rule was given. */
   readonly first: Harm | null;
-  /** The rule that prevents it; null if none of `tried` does. */
+  /** The rule that prevents the `first` violation; null if none of `tried` does. */
   readonly rule: string | null;
-  /** The first violation of each check that fails with that rule, too. */
+  /** The first violation of each check that still fails with `rule` switched on. */
   readonly remaining: readonly Harm[];
   readonly tried: readonly string[];
-  /** How many rules that are off lie beyond the search's bound. */
+  /** The number of disabled rules that were not tried, because the search hit its limit. */
   readonly untried: number;
-  /** If no rule prevents it alone, the rules that do so together. */
+  /** The rules that prevent the violation together, if no single rule does. */
   readonly together?: readonly string[];
   /** If `first` is damage, the first finding of each check. The run's trace has no record of these. */
   readonly forfeited?: readonly Harm[];
 }
 
-/** In a run that differs a little, the same harm may come this much later. */
+/** How much later the same violation may occur in a slightly different run. */
 export const GRACE_US = 1_000_000;
 
-/** A message that takes longer than this is part of the explanation. */
+/** A message that takes longer than this counts as slow, and becomes part of the explanation of a violation. */
 const SLOW_US = 100_000;
 
 export const isSlow = ({ sentAt, at }: Pick<SentMessage, 'sentAt' | 'at'>): boolean => at - sentAt > SLOW_US;

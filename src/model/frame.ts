@@ -49,7 +49,7 @@ export interface Frame {
   readonly processes: readonly ProcessRow[];
   readonly stores: readonly StoreRow[];
   readonly peers: readonly PeerRow[];
-  /** The upstream Regions in key order, each at the newest epoch among its live peers, followed by the second cluster's. */
+  /** The upstream Regions in key order, each at the newest epoch among its live peers, followed by the downstream cluster's. */
   readonly regions: readonly RegionRow[];
   readonly flights: readonly FlightRow[];
   /** The total number of messages in flight. `flights` may be capped. */
@@ -57,40 +57,40 @@ export interface Frame {
   /** The connections on which messages wait. */
   readonly backlogs: readonly BacklogRow[];
   readonly pd: readonly PdRow[];
-  /** Why the upstream PD serves nobody; null while it does. */
+  /** Why the upstream PD is unavailable; null while it serves. */
   readonly pdCause: Cause | null;
   readonly etcd: EtcdRow | null;
   readonly captures: readonly CaptureRow[];
   readonly changefeeds: readonly ChangefeedRow[];
   /** Queues, object stores and databases that changefeeds write to. */
   readonly targets: readonly TargetRow[];
-  /** Null in a document without `cluster.tables`. */
+  /** The upstream tables; null in a scenario without `cluster.tables`. */
   readonly tables: TablesRow | null;
   readonly streams: readonly StreamRow[];
   readonly workloads: readonly WorkloadRow[];
-  /** Null in a document without readers. */
+  /** The state of the readers; null in a scenario without any. */
   readonly reads: ReadsRow | null;
-  /** Null in a document without a workload of transactions. */
+  /** The state of the transactions; null in a scenario without a transactional workload. */
   readonly transactions: TransactionsRow | null;
   readonly downstream: DownstreamRow | null;
-  /** How the run has gone so far. What the checks know is as of their latest sample. */
+  /** The run's outcome so far. The parts that come from checks are as of their latest sample. */
   readonly outcome: Outcome;
   readonly checks: readonly CheckRow[];
-  /** Damage that the user chose, and what was not judged. */
+  /** Warnings: guarantees that the user's actions gave up, and what the checks could not judge. */
   readonly caveats: readonly Caveat[];
   /** The alerts that the real alert rules would raise now. */
   readonly alerts: readonly AlertRow[];
   readonly alertGauges: readonly AlertGauge[];
   /** What a disaster has cost so far; null without one. */
   readonly recovery: RecoveryReport | null;
-  /** Null until an undo has found its syncpoint. */
+  /** The progress of an undo recovery; null until one has found its syncpoint. */
   readonly undo: UndoRow | null;
-  /** Null in a document that rehearses no plan. */
+  /** The progress of the rehearsed plan; null in a scenario without one. */
   readonly rehearsal: RehearsalProgress | null;
-  /** Null unless the document was made of a real cluster. */
+  /** The counts of the imported cluster; null unless the scenario was made from a real cluster. */
   readonly census: ImportedCounts | null;
   readonly faults: readonly FaultRow[];
-  /** Of the upstream cluster. Both are capped, and keep the oldest waits. */
+  /** The upstream cluster's running timers and quorum rounds. Both lists are capped, and keep the oldest waits. */
   readonly timers: readonly TimerRow[];
   readonly rounds: readonly RoundRow[];
   /** Bytes per second over the last second of simulated time, for each ordered AZ pair with traffic. */
@@ -115,7 +115,7 @@ export interface ProcessRow {
   readonly cluster: ClusterName;
   readonly az: ZoneId;
   readonly health: ProcessHealth;
-  /** It is down, and the engine would refuse to restart it. */
+  /** True if the process is down and the engine would refuse to restart it. */
   readonly isGone?: true;
   /** Wall clock minus true time, µs. */
   readonly clockOffsetUs: number;
@@ -127,11 +127,11 @@ export interface StoreRow {
   readonly cluster: ClusterName;
   readonly az: ZoneId;
   readonly health: ProcessHealth;
-  /** Its state in PD: serving, being emptied, or removed for good. */
+  /** The store's state in PD: serving, being emptied, or removed permanently. */
   readonly service: 'Up' | 'Offline' | 'Tombstone';
-  /** PD's evict-leader scheduler keeps leaders off it. */
+  /** True if PD's evict-leader scheduler keeps leaders off the store. */
   readonly evicted: boolean;
-  /** Its disk is gone, so it cannot restart. */
+  /** True if the store has lost its disk, so it cannot restart. */
   readonly diskLost: boolean;
   /** Median of the last fsyncs, µs; null before the first. */
   readonly fsyncUs: number | null;
@@ -139,15 +139,15 @@ export interface StoreRow {
   readonly raftLogQueue: number;
   readonly applyQueue: number;
   readonly cdcQueue: number;
-  /** The share of its memory quota that changes waiting for captures use. */
+  /** The share of the store's CDC memory quota that is used by changes waiting to be sent to captures. */
   readonly cdcQuotaUsed: number;
   readonly leaders: number;
   readonly peers: number;
   /** The largest timestamp this store has issued (or would issue next); TS_ZERO before the first. */
   readonly clockTs: Ts;
-  /** Its cache is empty, and PD gives it no more. */
+  /** True if the store's timestamp cache is empty and PD does not refill it. */
   readonly isOutOfTimestamps?: true;
-  /** Only of a hybrid clock: its last jump past a timestamp of another store. */
+  /** The last jump of the store's hybrid clock past a timestamp of another store. Only with hybrid clocks. */
   readonly lifted?: { readonly from: Ts; readonly to: Ts };
   /** Timestamps left in the causal provider's cache. */
   readonly tsCached: number;
@@ -163,14 +163,14 @@ export interface PeerRow {
   readonly peer: PeerId;
   readonly role: RaftRole;
   readonly learner: boolean;
-  /** Its role in the Region's membership. `incoming` and `demoting` occur in a joint configuration. */
+  /** The peer's role in the Region's membership. `incoming` and `demoting` occur in a joint configuration. */
   readonly member: PeerRole;
   readonly term: number;
   /** Peer id of the leader this peer follows; 0 for none. */
   readonly lead: PeerId;
   readonly commit: number;
   readonly applied: number;
-  /** It has committed entries on its disk to apply, and has applied none for 100 ms. */
+  /** True if the peer has committed entries on its disk to apply, and has applied none for 100 ms. */
   readonly isApplyLate?: true;
   readonly last: number;
   readonly persisted: number;
@@ -180,16 +180,16 @@ export interface PeerRow {
   readonly votesGranted: number;
   readonly votesRejected: number;
   readonly votesNeeded: number;
-  /** When its lease runs out unless it is renewed; 0 while it would answer no read alone. */
+  /** When the leader's lease expires unless it is renewed; 0 while the peer would serve no lease read. */
   readonly leaseUntil: SimTime;
-  /** Only with hybrid clocks: the largest timestamp of its Region that it knows, and where that came from. */
+  /** With hybrid clocks only: the largest timestamp of the Region that the peer knows, and where that came from. */
   readonly maxTs?: Ts;
   readonly maxTsFrom?: MaxTsOrigin;
-  /** A special state, if any. `relaying`: it forwards its leader's entries to other replicas in its zone. */
+  /** The peer's special state, if any. `relaying`: it forwards its leader's entries to other replicas in its zone. */
   readonly note: '' | 'snapshot' | 'merging' | 'syncing-ts' | 'hibernated' | 'transferring' | 'relaying';
   /**
-   * The encoded range and the epoch version as this replica has them, in the middle of a split or merge. Absent where they are those
-   * of its Region's row, and while it waits for its first snapshot. Present if its Region has no row.
+   * This replica's own encoded range and epoch version, during a split or merge. Absent if they match its Region's row, and while it waits
+   * for its first snapshot. Present if its Region has no row.
    */
   readonly own?: { readonly startKey: string; readonly endKey: string; readonly version: number };
 }
@@ -204,28 +204,28 @@ export interface RegionRow {
   readonly endWords: string;
   readonly confVer: number;
   readonly version: number;
-  /** Store that leads it, 0 when none does. */
+  /** The store that leads the Region; 0 if none does. */
   readonly leader: StoreId;
   readonly stores: readonly StoreId[];
-  /** How many of them have no vote. Absent: none. */
+  /** The number of the Region's replicas that are learners; absent if none is. */
   readonly learners?: number;
   /** Largest timestamp applied by the leader. */
   readonly maxTs: Ts;
-  /** Last resolved ts the leader's store published for it; TS_ZERO when nobody captures it. */
+  /** The last resolved ts that the leader's store published for the Region; TS_ZERO if no capture subscribes to it. */
   readonly resolvedTs: Ts;
-  /** The highest resolved ts published for its keys. Only where that is above `resolvedTs`, as after a split or without a leader. */
+  /** The highest resolved ts published for the Region's keys. Present only if it exceeds `resolvedTs`, as after a split or without a leader. */
   readonly publishedTs?: Ts;
-  /** Checkpoint of the changefeed covering it; TS_ZERO when none does. */
+  /** The checkpoint of the changefeed that covers the Region; TS_ZERO if none does. */
   readonly checkpointTs: Ts;
   /** The unapplied raw writes and the transaction locks that hold the resolved ts back; oldest first, at most 32. */
   readonly inFlight: readonly InFlightWrite[];
   readonly inFlightTotal: number;
-  /** What its leader's store says of its resolved ts; null when it has nothing to say. */
+  /** What holds the Region's resolved ts back, according to its leader's store; null if the store reports nothing. */
   readonly heldBy: Held | null;
-  /** Its resolved ts is late, or missing while its changefeed waits. The first 32 such Regions have their cause. */
+  /** True if the Region's resolved ts is late, or missing while its changefeed waits. The first 32 such Regions also have a `cause`. */
   readonly isLate?: true;
   readonly cause?: Cause;
-  /** It can be split in the middle. `keys` does not tell, since it counts versions. */
+  /** True if the Region has at least two keys, so it can be split in the middle. `keys` cannot show this, since it counts versions. */
   readonly hasTwoKeys: boolean;
   /** Approximate number of keys and bytes. */
   readonly keys: number;
@@ -236,9 +236,12 @@ export interface RegionRow {
 }
 
 export interface InFlightWrite {
-  /** A memory lock exists only on this store. A transaction's lock is part of the Region's data. A lock-free store takes none. */
+  /**
+   * The kind of lock. A memory lock exists only on this store, a transaction's lock is part of the Region's data, and a lock-free store
+   * takes none.
+   */
   readonly lock: 'memory' | 'transaction' | 'none';
-  /** For a transaction, its start ts. */
+  /** The write's timestamp; for a transaction, its start ts. */
   readonly ts: Ts;
   readonly key: string;
   readonly sinceUs: number;
@@ -250,30 +253,30 @@ export type FlightFamily = 'raft' | 'client' | 'pd' | 'cdc' | 'sink' | 'etcd' | 
 export type FlightShape = 'request' | 'accepted' | 'rejected' | 'stream';
 
 export interface FlightRow {
-  /** Its sequence number in the queue, which is stable while it is in flight. */
+  /** The message's sequence number in the simulator's queue, which is stable while it is in flight. */
   readonly id: number;
   readonly from: ProcessId;
   readonly to: ProcessId;
-  /** `MsgAppend`, `MsgRequestVote`, `raw.put` … */
+  /** The message's type, such as `MsgAppend`, `MsgRequestVote` or `raw.put`. */
   readonly label: string;
   readonly shape: FlightShape;
   readonly family: FlightFamily;
-  /** Region it is about, 0 when none or several. */
+  /** The Region that the message concerns; 0 for none or several. */
   readonly region: RegionId;
-  /** Messages it carries (a raft batch carries many). */
+  /** The number of messages that this row represents; a Raft batch has many. */
   readonly count: number;
   readonly sentAt: SimTime;
   readonly dueAt: SimTime;
   readonly bytes: number;
-  /** When set it will not arrive: its connection is broken or the receiver is down. */
+  /** True if the message will not arrive, because its connection is broken or the receiver is down. */
   readonly doomed: boolean;
-  /** It waits behind a cut or for a handshake, and may still arrive. */
+  /** True if the message is waiting behind a network partition or for a handshake, and may still arrive. */
   readonly waits?: true;
   /** A Raft message that is a rejection, or that its receiver would turn away: its sender was removed, or there is no such replica. */
   readonly refused?: true;
 }
 
-/** What waits on one direction of a connection, behind a cut or for a handshake. */
+/** The messages that wait on one direction of a connection, behind a network partition or for a handshake. */
 export interface BacklogRow {
   readonly from: ProcessId;
   readonly to: ProcessId;
@@ -287,12 +290,15 @@ export interface PdRow {
   readonly cluster: ClusterName;
   readonly leader: boolean;
   readonly tso: Ts;
-  /** Upper bound of the durable window, ms of PD's clock. */
+  /** The upper bound of the persisted TSO window, in ms of PD's clock. */
   readonly savedMs: number;
   readonly operators: readonly OperatorStatement[];
-  /** Regions whose leader has not reported to this member yet, or has stopped, so that it takes no order for them. Only of the member that serves. */
+  /**
+   * Regions whose leader has not yet reported to this PD member, or has stopped, so that PD accepts no order for them. Only on the member
+   * that serves.
+   */
   readonly unheard?: readonly RegionId[];
-  /** The schedulers and checkers that are on. Only of the upstream member that serves. */
+  /** The schedulers and checkers that are on. Only on the upstream PD member that serves. */
   readonly schedulers?: readonly PdSchedulerName[];
 }
 
@@ -310,12 +316,12 @@ export interface EtcdRow {
 
 export interface CaptureRow {
   readonly process: ProcessId;
-  /** Identity of this incarnation; '' before it registered. */
+  /** The id of this incarnation of the capture; '' before it has registered. */
   readonly capture: CaptureId;
   readonly az: ZoneId;
   readonly health: ProcessHealth;
   readonly owner: boolean;
-  /** It takes no spans and does not campaign, until it restarts. */
+  /** True if the capture was drained: it takes no spans and does not campaign for owner until it restarts. */
   readonly drained: boolean;
   readonly spans: readonly CaptureSpanRow[];
   readonly sorterDepth: number;
@@ -334,16 +340,19 @@ export interface CaptureSpanRow {
   readonly tableState: 'Absent' | 'Preparing' | 'Prepared' | 'Replicating' | 'Stopping' | 'Stopped';
   readonly resolvedTs: Ts;
   readonly checkpointTs: Ts;
-  /** Its resolved ts is late. */
+  /** True if the span's resolved ts is late. */
   readonly isLate?: true;
   readonly isCheckpointLate?: true;
   readonly regionsInitialized: number;
   readonly regions: number;
-  /** In key order. Absent while there is none, and so during a span's first scan. */
+  /** The span's ranges without a working subscription, in key order. Absent if there are none, and during the span's first scan. */
   readonly gaps?: readonly SubscriptionGap[];
 }
 
-/** Encoded keys whose subscription has ended. They are `scanning` from the capture's next request until the store's scan has arrived. */
+/**
+ * A range of encoded keys whose subscription has ended. It is `scanning` from the capture's next request until the store's scan has
+ * arrived.
+ */
 export interface SubscriptionGap {
   readonly startKey: string;
   readonly endKey: string;
@@ -354,12 +363,12 @@ export interface SubscriptionGap {
 
 export interface ChangefeedRow {
   readonly id: ChangefeedId;
-  /** The second direction of BDR mode: it reads no upstream Region. */
+  /** True for the reverse changefeed of BDR mode, which reads no upstream Region. */
   readonly copiesBack?: true;
   readonly state: string;
   readonly checkpointTs: Ts;
   readonly resolvedTs: Ts;
-  /** `pd now − ts`, µs; null before the first. */
+  /** The lags of the checkpoint and the resolved ts behind PD's clock, in µs; null before there is a first value. */
   readonly checkpointLagUs: number | null;
   readonly resolvedLagUs: number | null;
   /** Spans as the owner sees them. */
@@ -371,38 +380,38 @@ export interface ChangefeedRow {
     readonly primary: CaptureId | null;
     readonly secondary: CaptureId | null;
     readonly checkpointTs: Ts;
-    /** Its checkpoint is late. */
+    /** True if the span's checkpoint is late. */
     readonly isLate?: true;
-    /** The table that it is of, in a document with tables. */
+    /** The span's table, in a scenario with tables. */
     readonly table?: { readonly id: number; readonly name: string };
   }[];
-  /** Absent in a document without tables. */
+  /** The changefeed's pending schema changes; absent in a scenario without tables. */
   readonly ddl?: DdlRow;
-  /** What the owner has last heard of its slowest span, outermost first. The cause of a lag is in `outcome.delivery`. */
+  /** What holds the slowest span back, as last reported to the owner, outermost first. The cause of a lag is in `outcome.delivery`. */
   readonly heldBy: readonly Held[];
 }
 
 /** The schema changes that the owner knows of and is not done with. */
 export interface DdlRow {
-  /** Of the job table: no table passes it. */
+  /** The resolved ts of the DDL job table. No table is replicated beyond it. */
   readonly resolvedTs: Ts;
-  /** In the order of their commit ts. */
+  /** The pending schema changes, in the order of their commit ts. */
   readonly pending: readonly {
     readonly verb: string;
     readonly table: string;
-    /** The table that it bars; null: all of them. */
+    /** The table that the schema change is a barrier for; null for all tables. */
     readonly tableId: number | null;
     readonly ts: Ts;
-    /** Since it was sent downstream; null until then. */
+    /** The time since the schema change was sent downstream; null until it is. */
     readonly runningUs: number | null;
   }[];
 }
 
 /** The tables upstream. */
 export interface TablesRow {
-  /** As they will be once all submitted schema changes are done. */
+  /** The tables as they will be once all submitted schema changes are done. */
   readonly submitted: Schema;
-  /** With the schema changes that are committed. */
+  /** The schema history, with only the committed schema changes. */
   readonly catalogue: Catalogue;
   /** The number of rows, by table id. A table without rows is absent. */
   readonly rows: Readonly<Record<number, number>>;
@@ -413,7 +422,7 @@ export interface TablesRow {
 /** A table of an SQL database. */
 export interface SqlTableRow {
   readonly name: string;
-  /** Without the primary key. */
+  /** The table's columns, without the primary key. */
   readonly columns: readonly string[];
   readonly indexes: readonly string[];
   readonly rows: number;
@@ -426,7 +435,7 @@ export interface TargetRow {
   readonly kind: TargetKind;
   readonly health: ProcessHealth;
   readonly parts: readonly TargetPart[];
-  /** Of a database, in a document with `cluster.tables`. */
+  /** The target's tables. Only for a SQL database, in a scenario with `cluster.tables`. */
   readonly tables?: readonly SqlTableRow[];
   /** How the target differs from upstream; null before there is anything to compare. */
   readonly difference: Omit<DownstreamRow, 'drained'> | null;
@@ -442,19 +451,19 @@ export interface TargetRow {
 
 export interface ReaderRow {
   readonly process: ProcessId;
-  /** The number of rows that it holds. */
+  /** The number of rows that the consumer holds. */
   readonly rows: number;
-  /** The number of duplicate messages that it has read. */
+  /** The number of duplicate messages that the consumer has read. */
   readonly repeated: number;
   /** How often an older version of a record came after a newer one. */
   readonly backwards: number;
-  /** The number of rows that it read with a new column before it read the schema change that added it. */
+  /** The number of rows with a new column that the consumer read before the schema change that added the column. */
   readonly beforeDdl: number;
 }
 
 export interface TargetPart {
   readonly name: string;
-  /** Messages, files or rows. */
+  /** The number of messages in a partition, files in a folder, or rows in a table. */
   readonly count: number;
   /** The watermark: everything up to it has been written. TS_ZERO before the first one. */
   readonly upToTs: Ts;
@@ -474,7 +483,7 @@ export interface WorkloadRow {
 }
 
 export interface DownstreamRow {
-  /** The number of live keys upstream, and how the second cluster compares now. */
+  /** The number of live keys upstream, and how the downstream cluster compares now. */
   readonly keys: number;
   readonly equal: number;
   readonly missing: number;
@@ -486,16 +495,16 @@ export interface DownstreamRow {
 export interface CheckRow {
   readonly id: string;
   readonly title: string;
-  /** A client, or the reader of a target, can see a violation. */
+  /** True if a client, or the reader of a target, can notice a violation of this check. */
   readonly noticeable: boolean;
   readonly evaluations: number;
   readonly violations: number;
 }
 
 export interface AlertRow {
-  /** Unique for each rule and series. */
+  /** An id that is unique for each alert rule and series. */
   readonly id: string;
-  /** The rule's name, its expression, and for how many seconds that must hold. */
+  /** The alert rule's name, its expression, and the number of seconds for which that must hold. */
   readonly alert: string;
   readonly expr: string;
   readonly forS: number;
@@ -505,9 +514,9 @@ export interface AlertRow {
   readonly since: SimTime;
 }
 
-/** How close a rule is to firing, in the series that is closest. */
+/** How close an alert rule is to firing, in the series that is closest. */
 export interface AlertGauge extends Pick<AlertRow, 'alert' | 'expr' | 'forS'> {
-  /** Null while the metric has no series. */
+  /** The metric's current value; null while it has no series. */
   readonly value: number | null;
   readonly comparison: '<' | '==' | '>=' | '>';
   readonly threshold: number;
@@ -527,7 +536,7 @@ export interface LinkRow {
   readonly to: ZoneId;
   readonly bytesPerS: number;
   readonly messagesPerS: number;
-  /** What a provider would bill for a month of this; 0 within a zone. */
+  /** What a cloud provider would bill for a month of this traffic; 0 within a zone. */
   readonly usdPerMonth: number;
   readonly cut: boolean;
   /** The one-way latency that faults add, µs. */
@@ -536,43 +545,49 @@ export interface LinkRow {
   readonly lossPpm: number;
 }
 
-/** Measured over the last second in which entries were sent, so it keeps its figures when the load ends. */
+/**
+ * Raft replication traffic between stores. Measured over the last second in which entries were sent, so the values remain when the load
+ * ends.
+ */
 export interface ReplicationRow {
   readonly copies: readonly { readonly from: StoreId; readonly to: StoreId; readonly bytesPerS: number }[];
-  /** The bill for all traffic between zones. */
+  /** The monthly cost of all traffic between zones, in US dollars. */
   readonly usdPerMonth: number;
-  /** Of the first Region. Absent where the leader sends every copy. */
+  /** The follower replication state of the first Region; absent if the leader sends every copy itself. */
   readonly relaying?: RelayingRow;
 }
 
-/** Indexes of a log, both included. It is empty if `last` is the smaller. */
+/** An inclusive range of Raft log indexes; empty if `last` is less than `first`. */
 interface EntryRange {
   readonly first: number;
   readonly last: number;
 }
 
 export interface RelayingRow {
-  /** The table from which the leader chooses agents. */
+  /** The stores of each zone, from which the leader chooses its relay agents. */
   readonly zones: readonly { readonly zone: string; readonly stores: readonly StoreId[] }[];
-  /** Broadcasts and agents' appends in flight, with the entries that they carry. A broadcast has a range for each neighbour. */
+  /**
+   * The leader's broadcasts and the agents' appends in flight, with the entries that they carry. A broadcast has a range for each store
+   * that the agent relays to.
+   */
   readonly messages: readonly (EntryRange & {
     readonly from: StoreId;
     readonly to: StoreId;
     readonly isBroadcast: boolean;
     readonly ranges: readonly (EntryRange & { readonly store: StoreId })[];
   })[];
-  /** Entries for which an agent waits on its disk. */
+  /** The entries that each relay agent is waiting to read from its disk. */
   readonly reads: readonly (EntryRange & { readonly store: StoreId })[];
 }
 
-/** How far an undo has come. */
+/** The progress of an undo recovery. */
 export interface UndoRow {
   readonly mode: UndoMode;
   readonly phase: 'reads' | 'writes' | 'over';
-  /** When that phase began; of the last one, when the writing did. */
+  /** When the current phase began; in the phase `over`, when the writing began. */
   readonly since: SimTime;
   readonly total: number;
-  /** The transactions around the one that it is writing, each with its first rows. `ts` is of the first commit that it takes back. */
+  /** The inverse transactions around the one being written, each with its first rows. `ts` is that of the first commit that it undoes. */
   readonly inverses: readonly {
     readonly number: number;
     readonly state: 'next' | 'running' | 'done';

@@ -1,24 +1,24 @@
 import type { SimTime } from './time.ts';
 
 /**
- * Key space × time as a picture: `columns` stretches of time next to each other, `bands` stretches of the key space
- * above each other. A Region that spans several bands shares its writes evenly among them.
- * Cells are column by column: cell (c, b) is at `c * bands + b`; band 0 holds the smallest keys.
+ * A heat map of key space × time: `columns` time intervals side by side, and `bands` key ranges above each other. A Region that spans
+ * several bands shares its writes evenly among them. Cells are stored column by column: cell (c, b) is at `c * bands + b`; band 0 holds the
+ * smallest keys.
  */
 export interface HeatWindow {
   readonly from: SimTime;
   readonly columnUs: SimTime;
   readonly columns: number;
   readonly bands: number;
-  /** Encoded start key of each band and its words; the first is '' (the beginning of the key space). */
+  /** The encoded start key of each band, and its readable form. The first is '' (the beginning of the key space). */
   readonly startKeys: readonly string[];
   readonly startWords: readonly string[];
-  /** Region that holds the band; 0 where none was known. */
+  /** The Region that holds each cell's band; 0 if none was known. */
   readonly regions: Int32Array;
-  /** Store that led it, 0 when none did. */
+  /** The store that led each cell's Region; 0 if none did. */
   readonly leaders: Int16Array;
   /** Applied writes per second. */
   readonly writes: Float32Array;
-  /** Age of its resolved ts, ms; −1 when nobody captures it. */
+  /** The age of each cell's resolved ts, in ms; −1 if no capture subscribes to it. */
   readonly lags: Float32Array;
 }

@@ -3,7 +3,10 @@ import type { ProcessId, RegionId } from './ids.ts';
 import type { SimTime } from './time.ts';
 import type { EventOf } from './trace.ts';
 
-/** The states that a history draws, each with the event that begins it. A lease has no record in the trace, so a probe notes it. */
+/**
+ * The states that a race diagram (`History`) draws as bars, each with the event that begins it. A lease has no trace record, so a probe
+ * reports it.
+ */
 export interface StateEvents {
   readonly leads: EventOf<'raft.role-changed'>;
   readonly asks: EventOf<'raft.role-changed'>;
@@ -29,7 +32,7 @@ export interface StateEvents {
   readonly stamped: EventOf<'raw.stamped'>;
   readonly request: EventOf<'client.invoked'>;
   readonly lock: EventOf<'txn.prewrite-proposed' | 'txn.locked'>;
-  /** It has the event of the lock, and begins where that ends. */
+  /** A lost pessimistic lock. Its bar has the event of the lock, and begins where the lock's bar ends. */
   readonly 'lost-lock': EventOf<'txn.locked'>;
 }
 
@@ -38,24 +41,24 @@ export type StateId = keyof StateEvents;
 export interface BarOf<State extends StateId> {
   readonly state: State;
   readonly event: StateEvents[State];
-  /** Empty for a fault that is no single process's. */
+  /** The process in whose lane the bar is drawn; empty for a fault that affects no single process. */
   readonly lane: ProcessId;
   readonly from: SimTime;
-  /** Null if it lasts until the harm. */
+  /** When the state ended; null if it lasts until the violation. */
   readonly to: SimTime | null;
-  /** Of a scan or a subscription: its capture, or its changefeed where there are several. */
+  /** For a scan or a subscription: its capture, or its changefeed if there are several. */
   readonly subscriber?: string;
 }
 
-/** One state of one process, for as long as it holds. */
+/** A bar in a race diagram: one state of one process, for as long as it lasts. */
 export type Bar = { readonly [State in StateId]: BarOf<State> }[StateId];
 
 export interface Flight extends SentMessage {
-  /** Of a batch of Raft messages, the types of those for the harmed Regions. */
+  /** For a Raft batch, the types of its messages for the Regions that the violation affects. */
   readonly types: readonly string[];
 }
 
-/** Two bars, by index, that must not hold at once. */
+/** Two bars, by index, whose states must not hold at the same time. */
 export interface Overlap {
   readonly bars: readonly [number, number];
   readonly from: SimTime;
@@ -64,22 +67,22 @@ export interface Overlap {
 
 export type MarkEvent = CardEvent | EventOf<'client.failed'>;
 
-/** What differs with the rule from its step on. Bars and cards are named by index. */
+/** One difference that the rule makes from its step on. Bars and cards are referred to by index. */
 export type Difference =
-  /** `Fork.instead` has it, or it is another answer to the harmed request. */
+  /** An event that happens only with the rule: one from `Fork.instead`, or a different answer to the affected request. */
   | { readonly is: 'event'; readonly lane: ProcessId; readonly at: SimTime; readonly event: MarkEvent }
   | { readonly is: 'no-event'; readonly card: number }
   | { readonly is: 'no-answer'; readonly card: number }
   | { readonly is: 'end'; readonly bar: number; readonly at: SimTime }
   | { readonly is: 'no-bar'; readonly bar: number };
 
-/** A race, along the time of a fork's cards. */
+/** The diagram of a race: states and messages of processes, over the period of a fork's cards. */
 export interface History {
   readonly lanes: readonly ProcessId[];
   readonly bars: readonly Bar[];
   readonly flights: readonly Flight[];
   readonly overlaps: readonly Overlap[];
   readonly differences: readonly Difference[];
-  /** The key that was harmed; '' without one. */
+  /** The key that the violation affects; '' if there is none. */
   readonly key: string;
 }

@@ -6,7 +6,7 @@ export type RegionId = number;
 export type PeerId = number;
 /** A TiKV store as PD knows it. Recovery-cluster stores start at 101, so ids never collide in a trace. */
 export type StoreId = number;
-/** A thing that can crash: `store-1`, `pd-1`, `etcd-1`, `capture-a`, `client-1`, `r-store-101`, `r-pd-1`. */
+/** The name of a simulated process, which can crash: `store-1`, `pd-1`, `etcd-1`, `capture-a`, `client-1`, `r-store-101`, `r-pd-1`. */
 export type ProcessId = string;
 export type ChangefeedId = string;
 /** Identity of one incarnation of a capture: each start gets a fresh one. */
@@ -15,17 +15,17 @@ export type CaptureId = string;
 export type ClusterName = 'upstream' | 'recovery';
 export type ZoneId = string;
 
-/** Stores, PD, captures and clients of the second cluster are named `r-…`. */
+/** Returns the cluster of a process. Stores, PD, captures and clients of the downstream cluster are named `r-…`. */
 export function clusterOf(process: ProcessId): ClusterName {
   return process.startsWith('r-') ? 'recovery' : 'upstream';
 }
 
-/** `capture-a` … `capture-z`, then `capture-27` … */
+/** Returns the name of the capture process at `index`: `capture-a` to `capture-z`, then `capture-27` and so on. */
 export function captureProcess(index: number): ProcessId {
   return index < 26 ? `capture-${String.fromCharCode(97 + index)}` : `capture-${index + 1}`;
 }
 
-/** `capture-a#2` is the second identity of the process `capture-a`. */
+/** Returns the process of a capture id: `capture-a#2` is the second incarnation of the process `capture-a`. */
 export function processOfCapture(capture: CaptureId): ProcessId {
   return capture.split('#')[0] ?? capture;
 }

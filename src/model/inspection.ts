@@ -3,18 +3,21 @@ import type { StoreId } from './ids.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 import type { Phrase, Statement } from './words/index.ts';
 
-/** What can be selected: `region:3`, `store:2`, `peer:3@2`, `capture:capture-a`, `message:123`, `process:pd-1`, `changefeed:cf-1`. */
+/**
+ * A reference to something selectable: `region:3`, `store:2`, `peer:3@2`, `capture:capture-a`, `message:123`, `process:pd-1`,
+ * `changefeed:cf-1`.
+ */
 export type EntityRef = string;
 
-/** Full detail of one thing, on selection. `Text` is `string` once it has been put into a language. */
+/** The details that the inspector shows for the selection. `Text` is `string` once they have been translated. */
 export interface Inspection<Text = Phrase> {
   readonly ref: EntityRef;
   readonly title: Text;
   readonly subtitle: Text;
   readonly facts: readonly InspectionFact<Text>[];
-  /** Raft logs of a Region's peers in aligned columns; null for other things. */
+  /** The Raft logs of a Region's peers in aligned columns; null for other selections. */
   readonly log: LogMatrix | null;
-  /** Actions that make sense here; an impossible one carries the reason. */
+  /** The actions offered for the selection. An impossible one carries the reason. */
   readonly actions: readonly OfferedAction[];
 }
 
@@ -22,14 +25,14 @@ export interface InspectionFact<Text = Phrase> {
   readonly group: Text;
   readonly name: Text;
   readonly value: Text;
-  /** The statement behind a translated value, if that is a reason or an operator. */
+  /** The untranslated statement of the value, if the value is a reason or a PD operator. */
   readonly says?: Statement;
-  /** Glossary term explaining `name`, '' when plain. */
+  /** The glossary term that explains `name`; '' if it needs none. */
   readonly term: string;
 }
 
 export interface LogMatrix {
-  /** Index of the first column. */
+  /** The Raft log index of the first column. */
   readonly first: number;
   readonly rows: readonly LogMatrixRow[];
 }
@@ -42,7 +45,7 @@ export interface LogMatrixRow {
   readonly commit: number;
   readonly applied: number;
   readonly persisted: number;
-  /** As the leader sees this peer; null on the leader itself or with no leader. */
+  /** The leader's view of this peer's progress; null for the leader itself, or if there is no leader. */
   readonly progress: FollowerProgress | null;
 }
 
@@ -62,9 +65,9 @@ export interface FollowerProgress {
 }
 
 export interface OfferedAction {
-  /** English, for scripts. */
+  /** The action's description in English, for scripts. */
   readonly words: string;
   readonly action: Action;
-  /** Why it cannot be done now; null when it can. */
+  /** Why the action cannot be done now; null if it can. */
   readonly impossible: RefusalStatement | null;
 }

@@ -5,7 +5,7 @@ import type { Ts } from './ts.ts';
 import type { ReaderHistory } from './read-rows.ts';
 import type { FigureValues } from './figure-table.ts';
 
-/** Within one city, a write that takes longer than this has had to wait for something. */
+/** The latency above which a write within one city counts as having waited for something. */
 export const WAITS_US = 50_000;
 
 /** One write of a client, from its request to its answer. A transaction counts as one write. */
@@ -13,14 +13,14 @@ export interface WriteRow {
   readonly request: number;
   readonly at: SimTime;
   readonly op: 'put' | 'delete' | 'cas' | 'txn';
-  /** Of a batch or a transaction, its first key. */
+  /** The written key; for a batch or a transaction, the first key. */
   readonly key: string;
-  /** TS_ZERO until it is stamped. */
+  /** The write's timestamp; TS_ZERO until it has one. */
   readonly ts: Ts;
-  /** When it ended; null while it is under way. */
+  /** When the write ended; null while it is pending. */
   readonly until: SimTime | null;
   readonly outcome: 'acked' | 'failed' | 'unknown' | null;
-  /** It has `failed` only by a conflict or a rollback, which is an answer. */
+  /** True if the write `failed` only because of a conflict or a rollback, which counts as an answer. */
   readonly isAborted?: true;
   readonly retries: number;
 }
@@ -40,8 +40,8 @@ export interface LagPoint {
 }
 
 /**
- * A checkpoint moves in steps, so its age is a sawtooth. The curve joins the peaks: each point is the age of a checkpoint at the moment
- * that the next one replaced it.
+ * A changefeed's checkpoint lag over time. A checkpoint moves in steps, so its age is a sawtooth. The curve joins the peaks: each point is
+ * the age of a checkpoint when the next one replaced it.
  */
 export interface LagCurve {
   readonly changefeed: ChangefeedId;
@@ -53,7 +53,7 @@ export interface LagCurve {
 export interface Checkpoint {
   readonly at: SimTime;
   readonly ts: Ts;
-  /** Its age when it was published. */
+  /** The checkpoint's age when it was published. */
   readonly ageUs: number;
   /** The recent time from one checkpoint to the next; 0 for the first. Only programs that use the package read it. */
   readonly periodUs: number;
@@ -74,17 +74,17 @@ export interface CopyRow {
 /** What clients and changefeeds experienced between two moments. Nothing in it is later than `to`. */
 export interface JournalWindow {
   readonly to: SimTime;
-  /** `WAITS_US`, and what the distances of this run add. */
+  /** The latency above which a write counts as having waited: `WAITS_US` plus this run's network distances. */
   readonly waitsUs: number;
-  /** In the order of their requests. A busy run gives a sample, which favours writes that waited. */
+  /** The writes, in request order. For a busy run this is a sample, which favours writes that waited. */
   readonly writes: readonly WriteRow[];
-  /** Some writes that waited were left out, too. */
+  /** True if the sample also omits some writes that waited. */
   readonly isSample: boolean;
   /** Writes that were requested before this moment are no longer kept. */
   readonly keptFrom: SimTime;
-  /** Of the stretch that the chart shows. */
+  /** The median write latency and the failed writes in the range that the chart shows. */
   readonly figures: Pick<FigureValues, 'writeP50Ms' | 'failedWrites'>;
-  /** The slowest write that ended in each quarter of a second, sampled or not, and the writes beside two lone peaks. */
+  /** The slowest write that ended in each quarter of a second, sampled or not, plus the writes just before and after an isolated peak. */
   readonly slowest: readonly LagPoint[];
   readonly lags: readonly LagCurve[];
   /** Outages and spikes of lag, with their causes. */
@@ -92,25 +92,25 @@ export interface JournalWindow {
   readonly copies: readonly CopyRow[];
   /** The encoded key of every split so far, in the order in which they were proposed. */
   readonly splitKeys: readonly string[];
-  /** Absent in a document without readers. */
+  /** The history of each reader; absent in a scenario without readers. */
   readonly readers?: readonly ReaderHistory[];
 }
 
-/** A Raft message that has reached the end of its way. */
+/** A Raft message that is no longer in flight. */
 export interface RaftMessageRow {
-  /** The queue number of its batch. */
+  /** The sequence number of the message's batch in the simulator's queue. */
   readonly seq: number;
   readonly region: RegionId;
   readonly from: ProcessId;
   readonly to: ProcessId;
-  /** As in a frame's flights: `append`, `vote reply` … */
+  /** The message's label, as in a frame's flights: `append`, `vote reply` and so on. */
   readonly label: string;
   readonly sentAt: SimTime;
   readonly dueAt: SimTime;
   readonly doomed: boolean;
-  /** It waits behind a cut or for a handshake, and may still arrive. */
+  /** True if the message is waiting behind a network partition or for a handshake, and may still arrive. */
   readonly waits?: true;
-  /** As in a frame's flights. */
+  /** True if the message is a rejection, or its receiver would turn it away, as in `FlightRow`. */
   readonly refused?: true;
 }
 
@@ -121,9 +121,9 @@ export interface RaftMessageContent {
   readonly entries: number;
   readonly commit: number;
   readonly reject: boolean;
-  /** The other messages of its batch, which share its fate. */
+  /** The number of other messages in the same batch, which are delivered or lost together with this one. */
   readonly others: number;
 }
 
-/** One message of a batch. */
+/** Identifies one Raft message within a batch. */
 export type MessageName = Pick<RaftMessageRow, 'seq' | 'region' | 'label'>;

@@ -10,12 +10,12 @@ import { decodeRecordKey, encodeRecordKey, isRecordKey } from './record-key.ts';
 
 const GROUP = 8;
 const MARKER = 0xff;
-/** 'r' and the three bytes of the default keyspace. */
+/** The prefix of every raw key: 'r' and the three bytes of the default keyspace. */
 const RAW_PREFIX = 'r\0\0\0';
 /** End of the range of raw keys, greater than every encoded one. */
 export const RAW_END = 's';
 
-/** Client, store, capture and checks each encode the key of one write. */
+/** A cache of encoded keys, because client, store, capture and checks each encode the key of one write. */
 const ENCODED = new Map<string, string>();
 const ENCODED_MAX = 8_192;
 
@@ -43,8 +43,8 @@ export function decodeMemcomparable(encoded: string): string {
 }
 
 /**
- * Where a user key lives: `MCE('r' + keyspace + key)`, or, for one that names a record of a table (`t1_r42`), the
- * record key of TiDB. Region boundaries have this form, without ts.
+ * Encodes a user key as `MCE('r' + keyspace + key)`, or as TiDB's record key if it names a table record (`t1_r42`). Region boundaries have
+ * this form, without a ts.
  */
 export function encodeRawKey(userKey: string): string {
   let encoded = ENCODED.get(userKey);
@@ -61,18 +61,18 @@ export function decodeRawKey(encoded: string): string {
   return bytes.startsWith('t') ? decodeRecordKey(bytes) : bytes.slice(RAW_PREFIX.length);
 }
 
-/** The key mode of API V2: `t` is a table's, everything else here is RawKV's. */
+/** True if an encoded key belongs to a table. In API V2 those begin with `t`; every other key here is RawKV's. */
 export function isTableKey(encoded: string): boolean {
   return encoded.startsWith('t');
 }
 
-/** A Region boundary for people: `''` at either end of the key space, else the user key. */
+/** Formats a Region boundary for display: `−∞` or `+∞` at the ends of the key space, otherwise the user key. */
 export function describeBoundary(encoded: string, end: 'start' | 'end'): string {
   if (encoded === '') return end === 'start' ? '−∞' : '+∞';
   return decodeRawKey(encoded);
 }
 
-/** Eight bytes, big-endian, bitwise-not: newer versions of a key sort first. */
+/** Encodes a ts as a key suffix: eight bytes, big-endian and inverted, so that newer versions of a key sort first. */
 export function encodeTsSuffix(ts: Ts): string {
   assert(ts > TS_ZERO, 'ts 0 cannot be encoded');
   const high = 0xffffffff - Math.floor(ts / 0x100000000);
@@ -100,7 +100,7 @@ export function decodeTsSuffix(versionedKey: string): Ts {
   return (high * 0x100000000 + low) as Ts;
 }
 
-/** `encodedKey` without its eight ts bytes. */
+/** Returns a versioned key without its eight ts bytes. */
 export function stripTs(versionedKey: string): string {
   return versionedKey.slice(0, versionedKey.length - GROUP);
 }
@@ -110,8 +110,8 @@ const FLAG_DELETE = '\u0002';
 const FLAG_NONE = '\u0000';
 
 /**
- * Value, with a TTL the eight bytes of its end in UNIX seconds, and the flags byte, which is always last.
- * A tombstone is the delete flag alone. `expireS` 0: it never expires.
+ * Encodes a raw value: the value, then eight bytes of expiry in UNIX seconds if it has a TTL, then the flags byte. A tombstone is the
+ * delete flag alone. An `expireS` of 0 means no expiry.
  */
 export function encodeRawValue(value: string | null, expireS = 0): string {
   if (value === null) return FLAG_DELETE;
@@ -128,7 +128,7 @@ function bigEndian(number: number): string {
   return out;
 }
 
-/** UNIX second from which the value counts as absent, 0 for none. */
+/** Returns the UNIX second at which an encoded raw value expires; 0 if it never does. */
 export function expiryOfRawValue(encoded: string): number {
   const end = encoded.length - 1;
   if ((encoded.charCodeAt(end) & 1) === 0) return 0;

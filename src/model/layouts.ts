@@ -2,70 +2,76 @@ import type { ZoneId } from './ids.ts';
 import type { Delivery } from './outcome.ts';
 import { US_PER_S } from './time.ts';
 
-/** What the runs of a layout come to (docs/guides/layouts.md). Times are in ms. */
+/** The results of running a deployment layout (docs/guides/layouts.md). Times are in ms. */
 
 export const LAYOUT_LOADS = ['txn', 'raw'] as const;
 export type LayoutLoad = (typeof LAYOUT_LOADS)[number];
 
 export const LAYOUTS_MAX = 4;
 
-/** A run rests until its failure, and is then watched until a person would act. */
+/** A layout's run is healthy until `FAILS_AT`, and is then watched until `WATCHED_UNTIL`, when an operator would act. */
 export const FAILS_AT = 10 * US_PER_S;
 export const WATCHED_UNTIL = 70 * US_PER_S;
 
-/** What a person has to do, when writes do not come back by themselves. */
+/** What an operator must do if writes do not resume by themselves. */
 export type Remedy =
-  /** No copy of the data is left. */
+  /** Start from scratch, because no copy of the data is left. */
   | 'start-over'
-  /** Move the application to the second cluster. */
+  /** Move the application to the downstream cluster. */
   | 'switch'
-  /** PD has lost its majority (pd-recover). */
+  /** Rebuild PD with pd-recover, because it has lost its majority. */
   | 'rebuild-pd'
-  /** Regions have lost their majority (online unsafe recovery). */
+  /** Run online unsafe recovery, because Regions have lost their majority. */
   | 'remove-failed-stores'
-  /** Every server is well, but writes need the link that is cut. */
+  /** Repair the network: every server is healthy, but writes need the link that is cut. */
   | 'mend-link'
   | 'investigate';
 
-/** One run with a failure. */
+/** The result of running a deployment layout with one failure. */
 export interface FailureRun {
   readonly is: 'failure';
-  /** The failure, and the person's step if one was played, as for `--do`. */
+  /** The commands of the failure, and of the operator's remedy if one was simulated, written as for `--do`. */
   readonly commands: readonly string[];
   readonly untilMs: number;
   /** The checks that were violated. */
   readonly violated: readonly string[];
-  /** Null if nobody has to act. */
+  /** What an operator must do to restore writes; null if no operator is needed. */
   readonly remedy: Remedy | null;
-  /** Null if a person has to act: a stop without an end has no length. */
+  /** The time without write service; null if an operator has to act, since the outage then has no end. */
   readonly withoutServiceMs: number | null;
-  /** How many Regions were without service, and how many there are. If a person has to act, those that still are at the end. */
+  /** The number of Regions without service, and the total. If an operator has to act, only the Regions still stopped at the end count. */
   readonly stoppedRegions: number;
   readonly regions: number;
-  /** The median before the failure, and that of the last 10 s. Null without answers, and afterwards if a person has to act. */
+  /**
+   * The median write latency before the failure, and in the last 10 s. Null without answered writes; the latter also if an operator has to
+   * act.
+   */
   readonly writeMsBefore: number | null;
   readonly writeMsAfter: number | null;
-  /** The same for the Region that is slowest. Slow threads write less, so a median of all hardly shows a few slow Regions. */
+  /**
+   * The slowest Region's median write latency, before the failure and at the end. Slow threads write less, so the overall median hides a
+   * few slow Regions.
+   */
   readonly slowestMsBefore: number | null;
   readonly slowestMsAfter: number | null;
-  /** Acknowledged writes; null if only a step that was not played could tell. */
+  /** The number of acknowledged writes that were lost; null if that depends on a remedy that was not simulated. */
   readonly lostWrites: number | null;
-  /** How much of the newest data the second cluster lacks; null without a disaster. */
+  /** How many ms of the newest data the downstream cluster lacks; null without a disaster. */
   readonly lostMs: number | null;
-  /** The step that was played, and how long after it writes were answered again; null if they were not. */
+  /** The operator's remedy that was simulated, and how long after it writes were answered again (null if they were not). */
   readonly step: { readonly commands: readonly string[]; readonly writesAfterMs: number | null } | null;
-  /** The changefeed that is worst off at the end, and the greatest lag of any; null without one. */
+  /** The state of the worst changefeed at the end, and the peak lag of any; null without a changefeed. */
   readonly standby: { readonly state: Delivery['state']; readonly peakLagMs: number } | null;
-  /** Where PD's leader is at the end, and the zones that lead Regions. */
+  /** The zone of PD's leader at the end, and the zones that have Region leaders. */
   readonly pdZone: ZoneId | null;
   readonly leaderZones: readonly ZoneId[];
-  /** The median of the writes that ended in each second, in the Region where that is longest; null for one without any. */
+  /** For each second, the median latency of the writes that ended in it, in the slowest Region; null for a second without writes. */
   readonly curve: readonly (number | null)[];
-  /** The times without service. One without an end has none. */
+  /** The periods without write service. `until` is null for one that does not end. */
   readonly gaps: readonly (readonly [from: number, until: number | null])[];
 }
 
-/** One run without a failure, from one zone. Its figures are null if no write was answered. */
+/** The result of running a layout without a failure, with clients in one zone. Its metrics are null if no write was answered. */
 export interface RestRun {
   readonly is: 'rest';
   readonly violated: readonly string[];
@@ -74,13 +80,13 @@ export interface RestRun {
   readonly crossCityBytesPerWrite: number | null;
 }
 
-/** The medians of a leader read and of a stale read; null for a reader that got no answer. */
+/** The median latencies of a leader read and of a stale read in one city; null for a reader that got no answer. */
 export interface CityReads {
   readonly leaderMs: number | null;
   readonly staleMs: number | null;
 }
 
-/** One run with two readers in each city. */
+/** The result of running a layout with two readers in each city. */
 export interface ReadsRun {
   readonly is: 'reads';
   readonly violated: readonly string[];
@@ -89,7 +95,7 @@ export interface ReadsRun {
 
 export type LayoutRun = FailureRun | RestRun | ReadsRun;
 
-/** Over the seeds. */
+/** The least and the greatest value of a metric over all seeds. */
 export interface Range {
   readonly min: number;
   readonly max: number;

@@ -1,21 +1,21 @@
 import type { TraceRecord } from './trace.ts';
 
-/** A line of the page's log: a record, and how many like it the line stands for. */
+/** A line of the page's log: a trace record, and the number of similar records that the line represents. */
 export interface LogLine {
   readonly record: TraceRecord;
   readonly count: number;
 }
 
 export interface LogWindow {
-  /** Oldest first. */
+  /** The log lines, oldest first. */
   readonly lines: readonly LogLine[];
-  /** The kept records that match the filter, whether they matter or not. */
+  /** The number of retained records that match the filter, whether or not they are important. */
   readonly matched: number;
-  /** Older records than those searched are no longer kept. */
+  /** True if older records have been discarded, so the search did not cover the whole run. */
   readonly isPartial: boolean;
 }
 
-/** Text in quotation marks. The capture makes `split` return it at the odd indexes. */
+/** Matches text in quotation marks. The capture group makes `split` return that text at the odd indexes. */
 const QUOTED = /("(?:[^"\\]|\\.)*"|“[^”]*”)/;
 
 /**

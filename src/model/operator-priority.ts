@@ -33,12 +33,12 @@ const PRIORITIES: Readonly<Record<string, Priority>> = {
   'operator.merge-small-region': medium,
 } satisfies Record<keyof OperatorSentences, Priority>;
 
-/** What a person asks for is urgent. */
+/** Returns the priority of a PD operator. One that a user requested is urgent. */
 export function priorityOf([name]: OperatorStatement): Priority {
   return PRIORITIES[name] ?? urgent;
 }
 
-/** Whether PD would refuse a person's request for the Region because of this operator. */
+/** True if this operator would make PD refuse a user's request for the Region. */
 export function blocksRequests(operator: OperatorStatement, region: RegionId): boolean {
   const isTarget = operator[0] === 'do.merge-region' && operator[2] === region;
   return (operator[1] === region || isTarget) && priorityOf(operator) === urgent;

@@ -10,28 +10,28 @@ import type { DeliveryReason } from './words/outcome.ts';
 import type { RefusalStatement } from './words/refusals.ts';
 
 /**
- * How a run has gone up to a moment. The engine computes it, and everything else only prints it. What is missing counts with its
- * age, or is named as not judged.
+ * How a run has gone up to some moment. The engine computes it, and other code only prints it. Anything still pending counts with its age,
+ * or is listed as not judged.
  */
 export interface Outcome {
   readonly result: RunResult;
-  /** The moment that it describes. */
+  /** The time in the run that the outcome describes. */
   readonly atMs: number;
   readonly safety: Safety;
   readonly service: Service;
-  /** Absent without a `reads` workload. */
+  /** The outcome of the reads; absent without a `reads` workload. */
   readonly reads?: ReadsOutcome;
   readonly delivery: readonly Delivery[];
   /** Acknowledged writes and changes that are missing for good, upstream or in any target. */
   readonly lost: number;
-  /** Data that is wrong or lost by the user's choice. */
+  /** Data that is wrong or lost because of an action that the user chose. */
   readonly damage: readonly CaveatStatement[];
   readonly notJudged: readonly { readonly why: WhyNotJudged; readonly says: CaveatStatement }[];
   /** Commands that were accepted and have not taken effect. They do not change the result. */
   readonly notCarriedOut: readonly NotCarriedOut[];
   /** Commands of the document that were carried out, although a new action like them would be refused. */
   readonly discouraged: readonly { readonly says: ActionStatement; readonly why: RefusalStatement }[];
-  /** No command is left, no request is open, no write is on its way, and every changefeed and view has passed the last one. */
+  /** True if no command is left, no request or write is pending, and every changefeed and view has passed the last write. */
   readonly atRest: boolean;
 }
 
@@ -46,68 +46,75 @@ export function hasFindings({ safety, damage }: Outcome): boolean {
 }
 
 export interface NotCarriedOut {
-  /** Its place among the document's commands. Null for an order of the run itself, such as a changefeed that begins later. */
+  /** The command's index in the document. Null for an order that the run itself gives, such as a changefeed that starts later. */
   readonly command: number | null;
   readonly atMs: number;
   readonly says: ActionStatement;
-  /** `waiting` is listed as soon as something on its path has stopped, else after 2 s, and at the end of the run. */
+  /** A command is listed as `waiting` as soon as something on its path has stopped, otherwise after 2 s, and at the end of the run. */
   readonly state: 'waiting' | 'failed';
   readonly why: CancelStatement;
-  /** Null while it is on time. Once it has failed: what stopped it and is still there, else null. */
+  /** Why the command is late; null while it is on time. After it has failed: what stopped it, if that persists, otherwise null. */
   readonly cause: Cause | null;
 }
 
 /**
- * The first that applies. `broken`: a check is violated. `degraded`: a request has failed, service has stalled, a changefeed or view
- * does not follow, or data is wrong or lost. `unjudged`: something was not judged. A gap that is over does not change the result.
+ * A run's overall result: the first of these that applies. `broken`: a check is violated. `degraded`: a request has failed, service has
+ * stalled, a changefeed or view does not follow, or data is wrong or lost. `unjudged`: something was not judged. A gap in service that is
+ * over does not change the result.
  */
 export type RunResult = 'broken' | 'degraded' | 'unjudged' | 'ok';
 
 export interface Safety {
-  /** Checks that have made at least one evaluation. */
+  /** The number of checks that have made at least one evaluation. */
   readonly judged: number;
   readonly violated: readonly string[];
   /** The violated checks that a client, or the reader of a target, can see. */
   readonly noticed: readonly string[];
 }
 
-/** Writes, each from the moment its thread began it. A transaction is one write, and so is each of its attempts after a conflict. */
+/**
+ * Write availability and latency, each write measured from when its thread began it. A transaction counts as one write, and so does each
+ * retry after a conflict.
+ */
 export interface Service {
-  /** `answered + failed + waiting`. */
+  /** All writes that were begun: `answered + failed + waiting`. */
   readonly offered: number;
-  /** An abort by a conflict is an answer too. */
+  /** The number of answered writes. An abort because of a conflict counts as an answer. */
   readonly answered: number;
-  /** Refused, given up, timed out behind a lock, or with an unknown result. */
+  /** The number of writes that were refused, were given up, timed out behind a lock, or have an unknown result. */
   readonly failed: number;
   readonly waiting: number;
-  /** Null while no write waits. */
+  /** The age of the oldest waiting write; null while no write waits. */
   readonly oldestWaitingMs: number | null;
-  /** A write that waits counts with its age, and one that failed only if it had waited. */
+  /** Write latency. A pending write counts with its age, and a failed one counts only if it had waited. */
   readonly latency: Quantiles | null;
-  /** Writes that took longer than distance explains, but were answered without a gap. */
+  /** The number of writes that took longer than network distance explains, but were answered without a gap in service. */
   readonly slow: number;
-  /** The length of the union of all gaps. */
+  /** The total time without write service: the length of the union of all gaps. */
   readonly withoutServiceMs: number;
-  /** The open ones and the newest closed ones, by their beginnings. */
+  /** The open gaps in service and the newest closed ones, ordered by start time. */
   readonly gaps: readonly Gap[];
-  /** Why writes wait now. `regions` share the cause; it is empty for a wait that concerns all keys. `refused`: they fail instead. */
+  /**
+   * Why writes wait now. `regions` share the cause, and is empty if all keys are affected. With `refused` the writes fail instead of
+   * waiting.
+   */
   readonly waits: readonly {
     readonly regions: readonly RegionId[];
     readonly cause: Cause;
     readonly refused?: true;
   }[];
-  /** A gap has been open for longer than an election timeout. */
+  /** True if a gap in service has been open for longer than an election timeout. */
   readonly stalled: boolean;
   /** Acknowledged writes that a disaster or an unsafe recovery has lost. */
   readonly lost: number;
   /** The threads of all workloads. */
   readonly threads: number;
   /**
-   * Threads that have waited longer than an election timeout for something else: a read, or the rest of a committed transaction.
-   * Such a thread offers no writes, so the counts above cannot show it.
+   * Threads that have waited longer than an election timeout for a read, or for the rest of a committed transaction. Such a thread offers
+   * no writes, so the write counts cannot show it.
    */
   readonly blockedThreads: number;
-  /** Reads of workloads that were given up. */
+  /** The number of workload reads that were given up. */
   readonly failedReads: number;
 }
 
@@ -116,21 +123,24 @@ export interface ReadsOutcome {
   readonly answered: number;
   readonly failed: number;
   readonly waiting: number;
-  /** Those of `waiting` that are older than an election timeout. */
+  /** The number of `waiting` reads that are older than an election timeout. */
   readonly stuck: number;
   /** Readers with work left that have been down or paused for longer than an election timeout. */
   readonly stopped: number;
-  /** The longest of any reader, over or not; null without one. */
+  /** The longest gap in service of any reader, ended or not; null if there was none. */
   readonly longestGap: ReadGap | null;
-  /** Those that no answer has ended, the longest first. */
+  /** The readers' gaps in service that no answer has ended yet, the longest first. */
   readonly openGaps: readonly ReadGap[];
   /** Why readers get no answer now. */
   readonly waits: readonly { readonly reader: string; readonly cause: Cause }[];
 }
 
-/** From the beginning of a read until its reader got any answer, where that is longer than distance explains; or while the reader was stopped. */
+/**
+ * A period in which a reader had no service: from the start of a read until any answer, if longer than network distance explains, or while
+ * the reader was stopped.
+ */
 export interface ReadGap {
-  /** The id of its workload. */
+  /** The id of the reader's workload. */
   readonly reader: string;
   readonly fromMs: number;
   readonly lengthMs: number;
@@ -138,24 +148,26 @@ export interface ReadGap {
 
 /** A time in which some keys had no service. */
 export interface Gap {
-  /** User keys, half-open; '' at either end means no bound. */
+  /** The affected range of user keys, half-open; '' at either end means no bound. */
   readonly startKey: string;
   readonly endKey: string;
-  /** Empty where it concerns all keys, such as a wait for a timestamp. */
+  /** The affected Regions; empty if the gap affects all keys, as a wait for a timestamp does. */
   readonly regions: readonly RegionId[];
-  /** Only of an imported cluster that was sampled: how many real Regions each of `regions` stands for. */
+  /** How many real Regions each of `regions` represents. Only for an imported cluster that was sampled. */
   readonly standsFor?: readonly number[];
-  /** The zone of the clients that had no service; null for everybody. */
+  /** The zone of the clients that had no service; null for all clients. */
   readonly zone: ZoneId | null;
   readonly fromMs: number;
-  /** Null while it lasts. */
+  /** When the gap ended; null while it lasts. */
   readonly untilMs: number | null;
   readonly cause: GapCause;
-  /** Only where the wait was for the lock on this row. Its Region served other rows meanwhile. */
+  /** The locked row, if the wait was for a row lock. Its Region served other rows meanwhile. */
   readonly lockedKey?: string;
 }
 
 /**
+ * Why some keys had no service.
+ *
  * - `silence`: a write waited, and no other one to these keys was answered after the first tenth of that time.
  * - `wait`: a write waited while others were answered, or it was answered in the end.
  * - `no-majority`, `no-leader`: the Regions were stopped, whether or not anybody wrote to them.
@@ -175,39 +187,45 @@ export type GapCause =
 
 /** What a changefeed or a materialized view has delivered. */
 export interface Delivery {
-  /** With several streaming clusters, a view is `cluster/view`. */
+  /** The id of the changefeed or view. With several streaming clusters, a view's id is `cluster/view`. */
   readonly id: string;
   readonly kind: 'changefeed' | 'view';
-  /** `behind`: it is in error, or something has not arrived and the lag exceeds three election timeouts plus two of its usual steps. */
+  /**
+   * The state of the changefeed or view. It is `behind` if it is in error, or if something has not arrived and the lag exceeds three
+   * election timeouts plus two of its normal steps.
+   */
   readonly state: 'following' | 'behind' | 'stopped' | 'failed' | 'finished' | 'removed' | 'lost';
-  /** PD's time minus the checkpoint, or a view's age. Null once it has ended. */
+  /** The lag: PD's time minus the checkpoint, or a view's age. Null once the changefeed or view has ended. */
   readonly lagMs: number | null;
-  /** It has no checkpoint yet, or no query can read the view yet. */
+  /** True if the changefeed has no checkpoint yet, or no query can read the view yet. */
   readonly starting: boolean;
-  /** Keys whose newest change has not arrived. Null for a view, and where no target can be compared. */
+  /** The number of keys whose newest change has not arrived. Null for a view, and if no target can be compared. */
   readonly lacking: number | null;
-  /** Keys that lack a change below the checkpoint, because a raw scan sent only their newest version, which is still on its way. Absent: none. */
+  /**
+   * The number of keys that lack a change below the checkpoint, because a raw scan sent only their newest version, which is still in
+   * transit. Absent if 0.
+   */
   readonly overtaken?: number;
-  /** Keys that differ although the checkpoint has passed them. */
+  /** The number of keys that differ from upstream although the checkpoint has passed them. */
   readonly wrong: number;
-  /** Tables that a missed schema change has left unlike upstream's. Absent: none. */
+  /** The tables that differ from upstream's because a schema change was missed; absent if none does. */
   readonly wrongTables?: readonly string[];
-  /** Acknowledged changes that will never come. */
+  /** The number of acknowledged changes that will never be delivered. */
   readonly lost: number;
   /** The server that a changefeed writes to; null for a view and for a blackhole. */
   readonly target: ProcessId | typeof SECOND_CLUSTER | null;
-  /** Since when it has been stopped, failed or in error, and the reason for that or for being behind. Otherwise null. */
+  /** Since when the changefeed or view has been stopped, failed or in error, and the reason for that or for being behind. Otherwise null. */
   readonly sinceMs: number | null;
   readonly why: DeliveryReason | CauseStatement | null;
-  /** Why it waits now; null while it is on time. It has one long before it is `behind`. */
+  /** Why the changefeed or view is waiting now; null while it is on time. A cause is known long before the state is `behind`. */
   readonly cause: Cause | null;
-  /** How often it has started over since it was last normal. */
+  /** How often the changefeed or view has restarted since its state was last normal. */
   readonly restarts: number;
 }
 
 export const SECOND_CLUSTER = 'second-cluster';
 
-/** It should be delivering, and is not. */
+/** True if a changefeed or view should be delivering, but is not. */
 export function isStuck({ state }: Pick<Delivery, 'state'>): boolean {
   return state === 'behind' || state === 'stopped' || state === 'failed';
 }
@@ -229,7 +247,7 @@ export function lengthMs({ fromMs, untilMs }: Gap, atMs: number): number {
 
 /** A difference between two runs that is not chance. Times are in ms, and more is worse. */
 export interface Effect {
-  /** `crossZoneBytes` is for each answered write. */
+  /** The metric that differs. `crossZoneBytes` is per answered write. */
   readonly figure:
     | 'withoutService'
     | 'failedWrites'
@@ -240,18 +258,21 @@ export interface Effect {
     | 'crossZoneBytes'
     | 'viewsRestarted'
     | ReaderFigure;
-  /** The changefeed or view of a lag, the check of a violation, the reader, the streaming cluster, or for the latency of the Regions that were named `region:6` or `regions`. Otherwise null. */
+  /**
+   * What the metric belongs to: a changefeed or view (lag), a check (violation), a reader, a streaming cluster, or `region:6` or `regions`
+   * (the latency of the Regions that were named). Otherwise null.
+   */
   readonly subject: string | null;
-  /** Without the action, or in variant a. */
+  /** The metric's value: `a` without the action or in variant a, and `b` with the action or in variant b. */
   readonly a: number;
   readonly b: number;
-  /** A latency is the mean of the writes that did not wait, and some did. */
+  /** True if the latency is the mean of only the writes that did not wait, while others did. */
   readonly isUsual?: true;
 }
 
 /**
- * A reader's longest gap, its reads that failed, the answers that it lacks beside the other run, its mean latency, and the bytes
- * between zones for each of its reads.
+ * The metrics of a reader: its longest gap, its failed reads, the answers that it lacks compared with the other run, its mean latency, and
+ * the cross-zone bytes per read.
  */
 const READER_FIGURES = ['readGap', 'failedReads', 'missedReads', 'readLatency', 'readBytes'] as const;
 export type ReaderFigure = (typeof READER_FIGURES)[number];
@@ -260,12 +281,12 @@ export function isOfReader(effect: Effect): effect is Effect & { readonly figure
   return READER_FIGURES.some((figure) => figure === effect.figure);
 }
 
-/** It is that of the first pair of runs, whatever the others show. */
+/** True if the effect is taken from the first pair of runs alone, whatever the other pairs show. */
 export function isOfFirstPair({ figure }: Effect): boolean {
   return figure === 'violation' || figure === 'lost' || figure === 'failedWrites';
 }
 
-/** A difference is an effect only if it comes in so many pairs of runs, always in the same direction. */
+/** The number of pairs of runs in which a difference must occur, always in the same direction, to count as an effect. */
 export const PAIRS = 3;
 
 /** Cross-zone traffic differs if it changes by more than this share. */

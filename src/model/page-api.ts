@@ -14,26 +14,26 @@ import type { SqlAnswer, StreamRow, ViewRow } from './streaming/rows.ts';
  */
 export interface RaftideApi {
   readonly version: string;
-  /** Resolves when the first run stands on the page. */
+  /** Resolves when the page shows its first run. */
   readonly ready: Promise<true>;
   /** Resolves when the engine has answered everything that was asked. While a run plays, it waits at most a second for that run. */
   idle(): Promise<true>;
-  /** A story id, a link, or a scenario document (complete or only what differs from the defaults). */
+  /** Loads a run from a story id, a link, or a scenario document (complete, or only what differs from the defaults). */
   load(spec: string | object): Promise<Result<{ readonly title: string; readonly untilUs: number }>>;
   play(rate?: number): Promise<true>;
   pause(): Promise<true>;
-  /** One event, message or tick, or the next thing that concerns the selection. */
+  /** Advances the run by one event, message or tick, or to the next event that concerns the selection. */
   step(what: StepKind): Promise<Moment>;
   /**
-   * As fast as it goes until a condition is true: `leader`, `leader region=3`, `violation`, `caption`, `lag checkpoint 500ms`,
-   * `log words`, or the same as an object. Answers with what made it true.
+   * Runs at full speed until a condition is true: `leader`, `leader region=3`, `violation`, `caption`, `lag checkpoint 500ms`, `log words`,
+   * or the same as an object. Resolves with what made it true.
    */
   runUntil(condition: Condition): Promise<Result<Moment & { readonly met: string }>>;
   /**
-   * Plays at the run's speed, and stops exactly at a condition, at a moment such as `12.5s`, or at `outcome`: where the page has
-   * measured what the last action cost. Answers with what made the condition true, else with the page's sentence. At `outcome` it
-   * also has the `effects`, where `a` is the run without the action; they are empty when it made no difference beyond chance, and
-   * absent when that could not be measured.
+   * Plays at the run's speed, and stops exactly at a condition, at a time such as `12.5s`, or at `outcome`: when the page has measured what
+   * the last action cost. Resolves with what made the condition true, otherwise with the page's sentence. At `outcome` it also returns the
+   * `effects`, where `a` is the run without the action; they are empty if the action made no difference beyond chance, and absent if that
+   * could not be measured.
    */
   playUntil(
     goal: Condition | number,
@@ -49,29 +49,29 @@ export interface RaftideApi {
    * A run that plays then moves only with these steps. Null lets the clock run again.
    */
   stepClock(ms: number | null): Promise<Moment>;
-  /** Takes the last command back, or forward again. */
+  /** Undoes the last command; `redo` restores it. */
   undo(): Promise<Result<Moment>>;
   redo(): Promise<Result<Moment>>;
-  /** What is done to the run, in order, as text. `continueRun` and the verbs' test writes are left out. */
+  /** Returns the run's commands in order, as text. `continueRun` and the test writes that buttons add are left out. */
   commands(): Promise<readonly TimedText[]>;
-  /** Changes, moves or (with null) removes the command at a place of `commands()`. `at` is as for `seek`. */
+  /** Changes, moves or (with null) removes the command at `index` of `commands()`. `at` is as for `seek`. */
   edit(
     index: number,
     command: { readonly at: string | number; readonly action: string } | null,
   ): Promise<Result<Moment>>;
-  /** Former futures, oldest first. */
+  /** Returns the branches of the run, which are futures that a change replaced, oldest first. */
   branches(): Promise<readonly BranchInfo[]>;
-  /** Goes to the former future at a place of `branches()`. */
+  /** Switches to the branch at `index` of `branches()`. */
   openBranch(index: number): Promise<Result<Moment>>;
-  /** A moment such as `12.5s`, or a number of seconds. */
+  /** Moves the playhead to a time such as `12.5s`, or to a number of seconds. */
   seek(at: string | number): Promise<Result<Moment>>;
-  /** Action text (`splitRegion region=3`) or an action object. */
+  /** Performs an action, given as text (`splitRegion region=3`) or as an object. */
   do(action: string | object): Promise<Result<Moment>>;
   inspect(ref: EntityRef): Promise<WrittenInspection | null>;
   select(ref: EntityRef | null): Promise<true>;
   /**
-   * Selects a range of the chart, or with null clears it and its zoom, and answers with its table. The times are as for `seek`. A playhead
-   * before the range's end moves there. With `zoom` the range fills the chart.
+   * Selects a time range in the chart and resolves with its table; null clears the range and its zoom. The times are as for `seek`. A
+   * playhead before the range's end moves there. With `zoom` the range fills the chart.
    */
   selectRange(range: WantedRange | null): Promise<Result<RangeTable | null>>;
   /** The table of the selected range as numbers, with times in microseconds; null if none is selected. */
@@ -81,19 +81,22 @@ export interface RaftideApi {
   frame(): Promise<WordedFrame | null>;
 }
 
-/** What is left out stays as it is. */
+/** Display options for `show`. An omitted option stays unchanged. */
 export interface Showing {
   /** `instruments` opens the dock, and `story` closes it. */
   readonly look?: 'story' | 'instruments' | 'lesson';
   readonly theme?: 'system' | 'light' | 'dark' | 'contrast';
-  /** A part of the stage, a board, or a tool of the dock. `spacetime` is Messages with all messages, where `messages` prefers the last action's flow. */
+  /**
+   * What to show: a part of the stage, a board, or a tool of the dock. `spacetime` opens Messages with all messages, while `messages`
+   * prefers those of the last action.
+   */
   readonly view?:
     | ('map' | 'tide' | 'latency' | 'streams' | 'stores' | 'regions')
     | ('checks' | 'log' | 'messages' | 'spacetime' | 'inspector' | 'rules' | 'variant')
     | ('script' | 'servers' | 'heat' | 'recovery' | 'console');
-  /** Stands in place of the page's sentence, until it is null or another run is opened. */
+  /** Text that replaces the page's sentence, until it is set to null or another run is opened. */
   readonly caption?: string | null;
-  /** Simulated seconds per second. */
+  /** The playback speed, in simulated seconds per second. */
   readonly rate?: number;
 }
 
@@ -116,7 +119,7 @@ export interface TimedText {
 }
 
 export interface BranchInfo {
-  /** Seconds: where it leaves the present run, and how far it was computed. */
+  /** When the branch diverges from the current run, and how far it was computed, in seconds. */
   readonly from: number;
   readonly newest: number;
   readonly commands: readonly TimedText[];
@@ -125,8 +128,8 @@ export interface BranchInfo {
 export type StepKind = 'event' | 'message' | 'tick' | 'selection';
 
 /**
- * A frame as scripts know it: with English sentences, whatever the page speaks. Of a changefeed `heldBy` is the whole chain, and
- * `blame` has it link by link.
+ * A frame as scripts receive it, with English sentences whatever the page's language. A changefeed's `heldBy` is the whole chain of causes,
+ * and `blame` lists it link by link.
  */
 export type WordedFrame = Omit<
   Frame,
@@ -148,10 +151,10 @@ export type WordedFrame = Omit<
 
 export type Worded<Row> = Omit<Row, 'says'> & { readonly words: string };
 
-/** An inspection as scripts know it: what is offered is there as the text that `do` reads, too. */
+/** An inspection as scripts receive it. Each offered action also has its `command`, the text that `do` accepts. */
 export type WrittenInspection = Omit<Inspection<string>, 'actions'> & {
   readonly actions: readonly (Omit<OfferedAction, 'impossible'> & {
-    /** '' when it can be done now, else why not. */
+    /** Why the action cannot be done now; '' if it can. */
     readonly impossible: string;
     readonly command: string;
   })[];

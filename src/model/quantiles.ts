@@ -9,7 +9,7 @@ export interface Quantiles {
   readonly maxMs: number;
 }
 
-/** Of a sketch of microseconds; null while it is empty. */
+/** Returns the quantiles, in ms, of a sketch of microseconds; null if the sketch is empty. */
 export function quantilesOf(sketch: Sketch): Quantiles | null {
   const ms = (percent: number): number => (sketch.quantile(percent) ?? 0) / US_PER_MS;
   if (sketch.count === 0) return null;

@@ -13,29 +13,32 @@ export const RANGE_MIN_US = 1_000;
 /** With fewer values than this, the 99th percentile is the maximum. */
 export const P99_MIN_COUNT = 100;
 
-/** The figures of a range. A figure is null if there was nothing to measure. Percentiles are within 1 % of the exact value. */
+/** The metrics of a time range. A metric is null if there was nothing to measure. Percentiles are within 1 % of the exact value. */
 export interface RangeFigures extends TimeRange {
   /** The writes that were answered in the range. A transaction counts as one, also if it was aborted. */
   readonly answered: number;
   /** The writes that failed or timed out in the range. */
   readonly failed: number;
-  /** The writes that were still waiting at its end, for longer than the distances of the cluster explain. */
+  /** The writes that at the end of the range had been waiting for longer than the cluster's network distances explain. */
   readonly waiting: number;
-  /** Of the answered writes. */
+  /** Answered writes per second. */
   readonly writesPerS: number | null;
   readonly readsPerS: number | null;
-  /** How many latencies the median and the p99 are of: the answered writes, the waiting ones by their age, and those that failed after a wait. */
+  /**
+   * The number of latencies behind the median and the p99: answered writes, waiting ones with their age, and those that failed after a
+   * wait.
+   */
   readonly latencyCount: number;
   readonly writeP50Ms: number | null;
   readonly writeP99Ms: number | null;
   /** How many changes reached the downstream cluster in the range. */
   readonly cdcCount: number;
-  /** From a write upstream until the downstream cluster has it. */
+  /** The p99 of the time from a write upstream until the downstream cluster has it. */
   readonly cdcP99Ms: number | null;
-  /** Of the changefeed that is furthest behind at each moment. */
+  /** The median and the worst lag of whichever changefeed is furthest behind at each moment. */
   readonly medianLagMs: number | null;
   readonly worstLagMs: number | null;
-  /** What a disaster would have lost. */
+  /** The median and the worst time span of data that a disaster would have lost. */
   readonly medianAtRiskMs: number | null;
   readonly worstAtRiskMs: number | null;
   /** Bytes between zones for each answered write. */
@@ -51,11 +54,11 @@ export interface RangeFigures extends TimeRange {
   readonly isExact: boolean;
 }
 
-/** A selected range beside the one before it. */
+/** The metrics of a selected time range, and of the range before it. */
 export interface RangeTable {
-  /** It ends at the playhead, if that stands inside the range. */
+  /** The selected range, cut off at the playhead if that is inside it. */
   readonly selected: RangeFigures;
-  /** Equally long, unless the run began later than that. Null for a range from time 0. */
+  /** The range before the selected one: equally long, unless cut off at time 0. Null if the selected range starts at time 0. */
   readonly before: RangeFigures | null;
 }
 

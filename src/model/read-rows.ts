@@ -8,12 +8,12 @@ import type { Failure } from './words/clients.ts';
 import type { Held } from './words/held.ts';
 import type { KeyRange } from './region.ts';
 
-/** What a frame has of readers and safe timestamps. */
+/** The part of a frame that describes readers and safe timestamps. */
 export interface ReadsRow {
   readonly readers: readonly ReaderRow[];
-  /** Of each upstream replica whose store is not down. */
+  /** The safe ts of each upstream replica whose store is not down. */
   readonly replicas: readonly SafeTsRow[];
-  /** The time between two rounds of the safe ts. */
+  /** The interval at which the safe ts is advanced. */
   readonly roundUs: number;
 }
 
@@ -21,66 +21,66 @@ export interface ReaderRow extends ReadPolicy {
   readonly id: string;
   readonly process: ProcessId;
   readonly az: ZoneId;
-  /** The first and the last account that it reads, encoded. */
+  /** The encoded keys of the first and the last account that the reader reads. */
   readonly firstKey: string;
   readonly lastKey: string;
-  /** The newest that it has heard of; TS_ZERO before the first. */
+  /** The newest GC safe point that the reader knows; TS_ZERO before the first. */
   readonly gcSafePoint: Ts;
-  /** When it can make its first read, if that is still to come. */
+  /** When the reader can make its first read, if that is still in the future. */
   readonly startsAt: SimTime | null;
-  /** Since when it has wanted an answer and had none; null while it wants none. */
+  /** Since when the reader has been waiting without any answer; null while it is not waiting. */
   readonly silentSince: SimTime | null;
-  /** Its oldest read that is under way. */
+  /** The reader's oldest pending read. */
   readonly open: ReadRow | null;
   /** The newest reads that have ended, oldest first. */
   readonly ended: readonly ReadRow[];
 }
 
-/** One read. Of a read of several keys, the way is that of the key that was asked for or answered last. */
+/** One read. For a read of several keys, `way` is that of the key that was requested or answered last. */
 export interface ReadRow {
   readonly at: SimTime;
-  /** When it had its timestamp. */
+  /** When the read got its timestamp. */
   readonly stampedAt: SimTime | null;
-  /** When it ended, with an answer unless it has `trouble`. */
+  /** When the read ended. It was answered unless `trouble` is set. */
   readonly until: SimTime | null;
   readonly key: string;
-  /** 0 before it has asked any. */
+  /** The Region and store that the read asked; 0 before it has asked any. */
   readonly region: RegionId;
   readonly store: StoreId;
-  /** The store that said DataIsNotReady; 0: none did. */
+  /** The store that answered DataIsNotReady; 0 if none did. */
   readonly refusedBy: StoreId;
   readonly isOfPast: boolean;
-  /** Null until it is served. */
+  /** How the read was served; null until it is. */
   readonly way: ReadWay | null;
-  /** Of the answer. */
+  /** The size of the answer, in bytes. */
   readonly bytes: number;
-  /** The age of its timestamp when it was answered. */
+  /** The age of the read's timestamp when the read was answered. */
   readonly ageUs: number;
-  /** The newest thing that went wrong, unless it was answered. */
+  /** The read's latest error; null once it was answered. */
   readonly trouble: Failure | null;
 }
 
 export interface SafeTsRow {
   readonly region: RegionId;
   readonly store: StoreId;
-  /** TS_ZERO while it has none. */
+  /** The replica's safe ts; TS_ZERO while it has none. */
   readonly ts: Ts;
-  /** What the stores say of it; null while it keeps up. */
+  /** What holds the safe ts back, according to the stores; null while it keeps up. */
   readonly heldBy: Held | null;
-  /** Why it has missed its rounds; null while it keeps up, and before its first. */
+  /** Why the safe ts has missed its rounds; null while it keeps up, and before its first round. */
   readonly cause: Cause | null;
 }
 
 /** What one reader experienced between two moments. */
 export interface ReaderHistory {
   readonly id: string;
-  /** Those that have ended. A busy reader gives a sample. */
+  /** The reads that have ended; only a sample for a busy reader. */
   readonly reads: readonly ReadRow[];
-  /** Long times without an answer that have ended, to a tenth of a second. */
+  /** Long periods in which the reader got no answer and that have ended, accurate to a tenth of a second. */
   readonly silences: readonly { readonly from: SimTime; readonly to: SimTime }[];
-  /** The age of the oldest safe ts in its zone, among the Regions that it reads; NaN where one has none. */
+  /** The age of the oldest safe ts in the reader's zone, among the Regions that it reads; NaN if one has none. */
   readonly safeAges: readonly LagPoint[];
-  /** Over the last two seconds; null before two samples. */
+  /** The reader's rates over the last two seconds; null until there are two samples. */
   readonly rates: {
     readonly answeredPerS: number;
     readonly crossAzBytesPerS: number;

@@ -4,7 +4,7 @@ import type { Quantiles } from './quantiles.ts';
 /** How a store served a read: as leader, under its lease or after a read index, as a follower, or alone below its safe ts. */
 export type ReadWay = 'lease' | 'readIndex' | 'follower' | 'stale';
 
-/** The values of `tidb_replica_read`, but for `closest-adaptive`. */
+/** The values of `tidb_replica_read`, except `closest-adaptive`. */
 export const REPLICA_READS = [
   'leader',
   'follower',
@@ -16,15 +16,15 @@ export const REPLICA_READS = [
 
 /** How a reader reads. `setReads` changes it. */
 export interface ReadPolicy {
-  /** Which replicas it reads from (TiDB: `tidb_replica_read`). */
+  /** Which replicas the reader reads from (TiDB: `tidb_replica_read`). */
   readonly replicaRead: (typeof REPLICA_READS)[number];
-  /** Above 0, it makes stale reads: as of this long ago. */
+  /** Above 0, the reader makes stale reads as of this long ago. */
   readonly stalenessUs: number;
-  /** Whether it reads as of the newest moment that is known to be safe, at most `stalenessUs` ago. */
+  /** Whether the reader reads as of the newest moment that is known to be safe, at most `stalenessUs` ago. */
   readonly bounded: boolean;
 }
 
-/** Each `reads` workload has a client process of its own. */
+/** Returns the name of a `reads` workload's client process. Each such workload has its own. */
 export function readerProcess(id: string): ProcessId {
   return `reader-${id}`;
 }
@@ -33,27 +33,27 @@ export function isReader(process: ProcessId): boolean {
   return process.startsWith('reader-');
 }
 
-/** What one `reads` workload got. A read is all its keys at one timestamp. */
+/** The results of one `reads` workload. One read covers all its keys at one timestamp. */
 export interface ReaderReport {
   readonly id: string;
   readonly az: ZoneId;
-  /** `answered + failed + waiting`. */
+  /** All reads that were begun: `answered + failed + waiting`. */
   readonly issued: number;
   readonly answered: number;
-  /** Given up, or lost in a crash of the reader. */
+  /** The number of reads that were given up, or lost in a crash of the reader. */
   readonly failed: number;
   readonly waiting: number;
-  /** The longest time from the beginning of a read until any was answered, whether or not it is over. */
+  /** The longest time from the start of a read until any read was answered, including a wait that has not ended. */
   readonly longestGapMs: number;
-  /** Of the reads that were answered, with the wait for the timestamp; null without any. */
+  /** The latency of the answered reads, including the wait for the timestamp; null if there were none. */
   readonly latency: Quantiles | null;
-  /** How old their timestamps were by then. */
+  /** The age of the reads' timestamps when they were answered. */
   readonly staleness: Quantiles | null;
-  /** Keys, by how they were served. */
+  /** The number of keys read, by how they were served. */
   readonly served: Readonly<Record<ReadWay, number>>;
-  /** Keys of stale reads that were served another way. */
+  /** The number of keys of stale reads that fell back to another kind of read. */
   readonly fallbacks: number;
-  /** Its calls and their answers, and the read index messages that followers sent and got for them. */
+  /** The reader's cross-zone bytes: its requests, their answers, and the read index messages that followers exchanged for them. */
   readonly crossAzBytes: number;
   readonly costUsd: number;
 }

@@ -8,7 +8,7 @@ import { assert } from '../base/assert.ts';
 const TEXT = /^t(\d{1,15})_r(\d{1,15})$/;
 const NUMBER_BYTES = 8;
 const SIGN = 0x80;
-/** 't', eight bytes, '_r', eight bytes. */
+/** The length of a record key: 't', eight bytes, '_r', eight bytes. */
 const RECORD_BYTES = 1 + NUMBER_BYTES + 2 + NUMBER_BYTES;
 
 /** Whether a user key names a record of a table. Everything else is a key of RawKV. */
@@ -26,7 +26,7 @@ export function parseRecordKey(userKey: string): { readonly table: number; reado
   return found === null ? null : { table: Number(found[1]), handle: Number(found[2]) };
 }
 
-/** Where the workload `append` keeps its lists. It has no schema, so formats for tables leave it out like raw keys. */
+/** The id of the table in which the workload `append` keeps its lists. It has no schema, so table formats skip it like raw keys. */
 export const LIST_TABLE = 2;
 
 /** Whether a user key names a row with columns. */
@@ -50,12 +50,12 @@ export function tableOfKey(userKey: string): number {
   return parseRecordKey(userKey)?.table ?? 0;
 }
 
-/** The table of pairs of timestamps (TiCDC: tidb_cdc.syncpoint_v1). It is of the capture cluster and not of its users. */
+/** The id of the syncpoint table (TiCDC: tidb_cdc.syncpoint_v1), which pairs timestamps. It belongs to TiCDC, not to the user. */
 const SYNCPOINT_TABLE = 999;
 const CHANGEFEEDS = 100_000;
 const POINTS = 1_000_000_000;
 
-/** The row of the point at `n` ms, or for 0 the index of these rows; `changefeed` tells changefeeds apart. */
+/** Returns the key of the syncpoint row at `n` ms, or for 0 the key of the index of these rows. `changefeed` keeps changefeeds apart. */
 export function syncpointKey(changefeed: number, n: number): string {
   return recordKey(SYNCPOINT_TABLE, (changefeed % CHANGEFEEDS) * POINTS + n);
 }
@@ -64,7 +64,7 @@ export function isSyncpointKey(userKey: string): boolean {
   return userKey.startsWith('t') && parseRecordKey(userKey)?.table === SYNCPOINT_TABLE;
 }
 
-/** The bytes of `t1_r42`. */
+/** Encodes a record key such as `t1_r42` into TiDB's bytes. */
 export function encodeRecordKey(userKey: string): string {
   const parts = parseRecordKey(userKey);
   assert(parts !== null, `not a record key: ${userKey}`);
@@ -94,8 +94,8 @@ function decodeInt(bytes: string): number {
 }
 
 /**
- * The table that a Region boundary lies in, '' for none. Besides records, it knows the boundaries of a real cluster as documents
- * write them: `t060`, `t060:r0120000`, and `x:000001:t060` in a keyspace.
+ * Returns the table in which a Region boundary lies; '' for none. Besides record keys, it accepts an imported cluster's boundaries as
+ * documents write them: `t060`, `t060:r0120000`, and `x:000001:t060` in a keyspace.
  */
 export function tableOfBoundary(userKey: string): string {
   return /^(?:x:[\da-f]{6}:)?t~?\d+(?=$|_r|[:!])/.exec(userKey)?.[0] ?? '';

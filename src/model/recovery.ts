@@ -1,19 +1,19 @@
 import type { ChangefeedId, ProcessId } from './ids.ts';
 import type { Ts } from './ts.ts';
 
-/** Ways to bring a downstream cluster into a state that upstream once had, when upstream is gone. */
+/** The recovery methods that bring a downstream cluster to a state that upstream once had, after upstream is lost. */
 export const RECOVERY_WAYS = ['undo', 'redo', 'flashback'] as const;
 export type RecoveryWay = (typeof RECOVERY_WAYS)[number];
 
-/** Ways that end with a claim: the downstream cluster is what upstream was at a timestamp. */
+/** The recovery methods that end with a claim that the downstream cluster equals upstream at some timestamp. */
 export type ClaimingWay = RecoveryWay | 'switchover';
 export type ToolName = RecoveryWay | 'backup' | 'restore';
 
-/** `collapse`: each key is written once. `reverse`: each transaction is taken back, the newest first. */
+/** How an undo recovery writes. `collapse`: each key once. `reverse`: each transaction is undone, the newest first. */
 export const UNDO_MODES = ['collapse', 'reverse'] as const;
 export type UndoMode = (typeof UNDO_MODES)[number];
 
-/** What a tool or the operator does meanwhile. */
+/** The step that a recovery tool or the operator is working on. */
 export type RecoveryPhase =
   | 'read-changes'
   | 'write-back'
@@ -27,7 +27,10 @@ export type RecoveryPhase =
   | 'restore-files'
   | 'first-commit';
 
-/** `multiple`: points lie at multiples of the interval. `resolved`: wherever the resolved ts stands when one is due (tiflow#932). */
+/**
+ * Where syncpoints are placed. `multiple`: at multiples of the interval. `resolved`: at the current resolved ts when one is due
+ * (tiflow#932).
+ */
 export const SYNCPOINT_ALIGNMENTS = ['multiple', 'resolved'] as const;
 
 /** How a changefeed prepares for a disaster. */
@@ -40,8 +43,8 @@ export interface Precautions {
   /** The age at which the row of a syncpoint is deleted (TiCDC: `sync-point-retention`). Absent: 24 h, longer than any run. */
   readonly syncpointRetentionUs?: number;
   /**
-   * Where syncpoints lie. `multiple`: at multiples of the interval. `resolved`: wherever the resolved ts stands when one is
-   * due. Absent: `multiple`.
+   * Where syncpoints lie. `multiple`: at multiples of the interval. `resolved`: at the current resolved ts when one is due. Absent:
+   * `multiple`.
    */
   readonly syncpointAlign?: (typeof SYNCPOINT_ALIGNMENTS)[number];
   /**
@@ -55,22 +58,22 @@ export function hasPrecautions({ syncpointIntervalUs, redo }: Precautions): bool
   return syncpointIntervalUs !== undefined || redo !== undefined;
 }
 
-/** The changefeed from the second cluster into the first. */
+/** Returns the id of the reverse changefeed, which replicates from the downstream cluster to the upstream one. */
 export function reversedId(changefeed: ChangefeedId): ChangefeedId {
   return `${changefeed}-back`;
 }
 
-/** Those of a document, and the reversed one of BDR mode. */
+/** Returns the ids of a scenario's changefeeds, including the reverse changefeed of each one in BDR mode. */
 export function changefeedIds(
   changefeeds: readonly { readonly id: ChangefeedId; readonly bdrMode?: boolean }[],
 ): Set<ChangefeedId> {
   return new Set(changefeeds.flatMap(({ id, bdrMode }) => (bdrMode === true ? [id, reversedId(id)] : id)));
 }
 
-/** A flashback may go to one of so many newest syncpoints: the checks keep history for them. */
+/** The number of newest syncpoints that a flashback may return to. The checks keep history for these. */
 export const POINTS_IN_REACH = 8;
 
-/** A pair of timestamps that a syncpoint has left downstream. */
+/** The upstream and downstream timestamps that a syncpoint records in the downstream cluster. */
 export interface SyncpointPair {
   readonly primaryTs: Ts;
   readonly secondaryTs: Ts;
@@ -105,13 +108,16 @@ export const REDO_DEFAULTS: RedoSpec = {
   fileBytesMax: 64 * MIB,
 };
 
-/** TiCDC refuses shorter intervals. */
+/** The shortest flush interval of the redo log that TiCDC accepts. */
 export const REDO_FLUSH_MIN_US = 50_000;
 
-/** The object store with the logs: it stands beside the downstream cluster, so that a disaster leaves it. */
+/** The object store that holds the redo logs. It is located with the downstream cluster, so it survives a disaster. */
 export const REDO_STORE: ProcessId = 's3';
 
-/** The folder that `s3://bucket/prefix` names in that store; null for another text. Parameters are refused: they carry secrets. */
+/**
+ * Returns the folder that `s3://bucket/prefix` names in the object store; null for any other text. URL parameters are refused, since they
+ * carry secrets.
+ */
 export function folderOf(storage: string): string | null {
   const path = /^s3:\/\/([\w.-]+(?:\/[\w.-]+)*)\/?$/.exec(storage)?.[1];
   return path === undefined ? null : `${path}/`;

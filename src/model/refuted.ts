@@ -1,6 +1,6 @@
 import type { Delivery, Outcome } from './outcome.ts';
 
-/** A violation of one of these shows that a target lacked something below its checkpoint. */
+/** The checks whose violation shows that a target lacked a change below its checkpoint. */
 const CHECKPOINT_CHECKS = new Set([
   'checkpoint-soundness',
   'downstream-equality',
@@ -12,15 +12,15 @@ const CHECKPOINT_CHECKS = new Set([
 const RESOLVED_TS_CHECKS = new Set(['resolved-ts-safety', 'snapshot-cut']);
 
 /**
- * Whether it can no longer be said that a target has every change up to its checkpoint. A later write may mend a key, but the lost change
- * stays lost. The outcome does not say which changefeed violated a check, so that counts for all.
+ * True if a target has been shown to lack a change below its checkpoint. A later write may repair a key, but the lost change stays lost.
+ * The outcome does not say which changefeed violated a check, so a violation counts for all.
  */
 export function isCheckpointRefuted({ safety }: Outcome, delivery: Delivery | undefined): boolean {
   if (safety.violated.some((id) => CHECKPOINT_CHECKS.has(id))) return true;
   return delivery !== undefined && (delivery.wrong + delivery.lost > 0 || delivery.wrongTables !== undefined);
 }
 
-/** Whether a target has every change up to its checkpoint right now. Overtaken keys lack one only for a while. */
+/** True if a target has every change up to its checkpoint right now. It is false while keys are `overtaken`, though that is temporary. */
 export function isCompleteToCheckpoint(outcome: Outcome, delivery: Delivery | undefined): boolean {
   return delivery?.overtaken === undefined && !isCheckpointRefuted(outcome, delivery);
 }
@@ -29,7 +29,7 @@ export function isAnyCheckpointRefuted(outcome: Outcome): boolean {
   return outcome.delivery.some((each) => isCheckpointRefuted(outcome, each));
 }
 
-/** Whether it can no longer be said that every change below the resolved ts has been sent. */
+/** True if a check has shown that not every change below the resolved ts was sent. */
 export function isResolvedTsRefuted({ safety }: Outcome): boolean {
   return safety.violated.some((id) => RESOLVED_TS_CHECKS.has(id));
 }

@@ -8,9 +8,9 @@ import { rangeContains, rangesOverlap } from './region.ts';
  * shared by clones.
  */
 export class RegionTable<Row extends { readonly region: Region }> {
-  /** Ascending by `startKey`, disjoint; there may be holes. */
+  /** The rows, ascending by `startKey`. Their ranges are disjoint, and may leave holes. */
   private rows: Row[] = [];
-  /** Their start keys: a search reads nothing else. */
+  /** The start key of each row, so that a binary search reads nothing else. */
   private starts: string[] = [];
   private ids = new Map<RegionId, Row>();
 
@@ -18,7 +18,7 @@ export class RegionTable<Row extends { readonly region: Region }> {
     return this.rows.length;
   }
 
-  /** In key order. */
+  /** Returns all rows in key order. */
   all(): readonly Row[] {
     return this.rows;
   }
@@ -45,7 +45,7 @@ export class RegionTable<Row extends { readonly region: Region }> {
     return found;
   }
 
-  /** Takes `row` in. Returns the rows it replaced, or null when it is stale. */
+  /** Inserts or updates `row`. Returns the rows that it replaced, or null if it is stale. */
   upsert(row: Row): readonly Row[] | null {
     const { region } = row;
     const known = this.ids.get(region.id);
@@ -56,7 +56,7 @@ export class RegionTable<Row extends { readonly region: Region }> {
     const replaced = this.scan(region.startKey, region.endKey, Infinity);
     for (const old of replaced) if (old.region.epoch.version > region.epoch.version) return null;
     if (known !== undefined && !replaced.includes(known)) replaced.push(known);
-    // Nearly every heartbeat: no other row has to move.
+    // Fast path for nearly every heartbeat: no other row has to move.
     if (replaced.length === 1 && known?.region.startKey === region.startKey) {
       this.replace(row);
       return replaced;
@@ -69,7 +69,7 @@ export class RegionTable<Row extends { readonly region: Region }> {
     return replaced;
   }
 
-  /** Replaces the row of exactly this Region (same range); its other columns changed. */
+  /** Replaces the row of a Region whose range is unchanged. */
   replace(row: Row): void {
     const at = this.floor(row.region.startKey);
     if (this.rows[at]?.region.id !== row.region.id) return;

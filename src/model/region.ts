@@ -1,14 +1,14 @@
 import type { PeerId, RegionId, StoreId } from './ids.ts';
 
-/** Requests under an older epoch are refused. docs/protocols/regions.md#region-epoch says what raises which half. */
+/** A Region's epoch. Requests with an older epoch are refused. docs/protocols/regions.md#region-epoch says what raises each field. */
 export interface RegionEpoch {
   readonly confVer: number;
   readonly version: number;
 }
 
 /**
- * What a peer is to its Region. `incoming` and `demoting` exist only while two configurations are in force (joint
- * consensus): an incoming voter counts in the new one, a demoting one in the old one, a plain voter in both.
+ * A peer's role in its Region. `incoming` and `demoting` exist only while two configurations are in force (joint consensus): an incoming
+ * voter counts in the new one, a demoting one in the old one, a plain voter in both.
  */
 export type PeerRole = 'voter' | 'learner' | 'incoming' | 'demoting';
 
@@ -28,7 +28,7 @@ export interface Region {
   readonly endKey: string;
   readonly epoch: RegionEpoch;
   readonly peers: readonly Peer[];
-  /** Between the two phases of a flashback: transactions are refused (metapb.Region.is_in_flashback). */
+  /** True between the two phases of a flashback, while transactions are refused (metapb.Region.is_in_flashback). */
   readonly inFlashback?: boolean;
 }
 
@@ -77,12 +77,12 @@ export function staysVoter(peer: Peer): boolean {
   return peer.role === 'voter' || peer.role === 'incoming';
 }
 
-/** Two configurations are in force. */
+/** True if the Region is in joint consensus, with two configurations in force. */
 export function isJoint(region: Region): boolean {
   return region.peers.some((peer) => peer.role === 'incoming' || peer.role === 'demoting');
 }
 
-/** Whether those for whom `agrees` holds are a majority of the voters: of both halves where the Region is joint. */
+/** True if the peers for which `agrees` holds are a majority of the voters; in joint consensus, of both configurations. */
 export function hasQuorum(region: Region, agrees: (peer: Peer) => boolean): boolean {
   const majority = (half: readonly Peer[]): boolean => half.filter(agrees).length * 2 > half.length;
   return (
@@ -91,7 +91,7 @@ export function hasQuorum(region: Region, agrees: (peer: Peer) => boolean): bool
   );
 }
 
-/** The smallest range that covers both. */
+/** Returns the smallest key range that covers both `a` and `b`. */
 export function hullOf(a: KeyRange, b: KeyRange): KeyRange {
   return {
     startKey: a.startKey < b.startKey ? a.startKey : b.startKey,
@@ -99,14 +99,14 @@ export function hullOf(a: KeyRange, b: KeyRange): KeyRange {
   };
 }
 
-/** The keys that both hold; null for none. */
+/** Returns the range of keys that are in both `a` and `b`; null if there are none. */
 export function intersection(a: KeyRange, b: KeyRange): KeyRange | null {
   const startKey = a.startKey > b.startKey ? a.startKey : b.startKey;
   const endKey = endsBefore(a, b) ? a.endKey : b.endKey;
   return endKey === '' || startKey < endKey ? { startKey, endKey } : null;
 }
 
-/** An empty end key is the end of the key space. */
+/** True if range `a` ends before `b` does. An empty end key is the end of the key space. */
 export function endsBefore(a: KeyRange, b: KeyRange): boolean {
   return a.endKey !== '' && (b.endKey === '' || a.endKey < b.endKey);
 }

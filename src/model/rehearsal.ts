@@ -1,6 +1,6 @@
 import type { SimTime } from './time.ts';
 
-/** What a document says of the plan that it rehearses (docs/guides/your-cluster.md#plan-a-change). */
+/** A document's description of the cluster change that it rehearses (docs/guides/your-cluster.md#plan-a-change). */
 export interface RehearsalSpec {
   /** How many seconds in the real cluster one second of the run stands for. */
   readonly speedup: number;
@@ -12,17 +12,17 @@ export interface RehearsalSpec {
   readonly leastS: number;
 }
 
-/** How far a rehearsal has come. A joined Region counts for all that it stands for. */
+/** The progress of a rehearsed cluster change. A simulated Region counts for all the real Regions that it represents. */
 export interface RehearsalProgress {
-  /** `stalled`: PD has work left, and has long done none. The run ends when it is `done`. */
+  /** The state of the rehearsal. `stalled`: PD has work left, but has made no progress for a long time. The run ends at `done`. */
   readonly state: 'moving' | 'stalled' | 'done';
   readonly moved: number;
   readonly dropped: number;
-  /** Of snapshots. */
+  /** The bytes of snapshots that were sent, in all and across zones. */
   readonly bytes: number;
   readonly crossZoneBytes: number;
-  /** Stores that were started again. */
+  /** The number of stores that were restarted. */
   readonly restarted: number;
-  /** When the last of all this was finished. */
+  /** When the latest move, removal or restart finished. */
   readonly lastAt: SimTime;
 }

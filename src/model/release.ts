@@ -1,4 +1,4 @@
-/** As in package.json. The guide for contributors says how to make a release. */
+/** The version of Raftide, as in package.json. The guide for contributors says how to make a release. */
 export const VERSION = '0.8.0';
 
 /** The digest of the stories' recorded runs. `engine/golden/release.test.ts` prints the new one when they change. */
@@ -17,7 +17,7 @@ export const RELEASED: Readonly<Record<string, string>> = {
 /** The name of this build in links. Until its version is released its runs may still change, so the digest is added. */
 export const RELEASE = VERSION in RELEASED ? VERSION : `${VERSION}-${GOLDEN_DIGEST}`;
 
-/** A release's name is also a folder's on a site, so nothing else may pass. */
+/** True if `text` is a valid release name. The check is strict because the name is also a folder name on a site. */
 export function isReleaseName(text: string): boolean {
   return /^\d{1,4}\.\d{1,4}\.\d{1,4}(-[\da-f]{8})?$/.test(text);
 }

@@ -11,22 +11,25 @@ import type { Caveat, WhyNotJudged } from './verdict.ts';
 
 /** What `run --json` prints. A figure that a run has no data for is null, never 0. */
 export interface Report {
-  /** Rises when a field goes or changes its meaning; new fields come without that. */
+  /** The report's format version. It rises when a field is removed or changes its meaning, but not when one is added. */
   readonly v: 1;
   readonly scenario: string;
   readonly seed: number;
-  /** No duration below can be converted to other timers. */
+  /** The timers that the run used. The report's durations hold only for these. */
   readonly timers: TimersReport;
   readonly simMs: number;
   readonly events: number;
-  /** Set by the caller, who has a clock; null from the engine. */
+  /** The real time that the run took. The caller sets it; the engine has no clock, and gives null. */
   readonly wallMs: number | null;
   readonly fingerprint: string;
-  /** No promise was broken. `damage` and `notJudged` do not change it. */
+  /** True if no guarantee was violated. `damage` and `notJudged` do not affect it. */
   readonly ok: boolean;
-  /** How the run went: safety, service and delivery. Its `result` also counts what did not happen. */
+  /**
+   * How the run went: safety, service and delivery. Its `result` also reflects requests that were not served and changes that were not
+   * delivered.
+   */
   readonly outcome: Outcome;
-  /** Damage that the user chose. */
+  /** Data that is wrong or lost because of an action or setting that the user chose. */
   readonly damage: readonly DamageReport[];
   readonly notJudged: readonly NotJudgedReport[];
   /** Why the run stopped before its end: it reached its memory budget, or `stopOnViolation` is set. Null otherwise. */
@@ -40,19 +43,19 @@ export interface Report {
   };
   readonly latency: {
     readonly write: Quantiles | null;
-    /** Gets, the reads of transactions from their start ts on, and those of readers with the wait for it. */
+    /** Read latency: of gets, of transactions' reads from their start ts on, and of readers' reads including the wait for a timestamp. */
     readonly read: Quantiles | null;
-    /** Of upstream writes, from their arrival at the storage layer to their proposal: guard, timestamps, encoding, waiting. */
+    /** The time of upstream writes from arrival at the storage layer to proposal: key guard, timestamps, encoding and waiting. */
     readonly prePropose: Quantiles | null;
     readonly cdc: Quantiles | null;
     readonly resolvedTsLag: Quantiles | null;
     readonly checkpointLag: Quantiles | null;
   };
-  /** How long requests waited that were given up, or still wait: no latency above has them. */
+  /** The waiting times of requests that were given up or are still pending. `latency` does not include them. */
   readonly unanswered: Quantiles | null;
-  /** Each one's lag at the end; the lags above are of whichever was furthest behind. */
+  /** Each changefeed's lag at the end. The lags in `latency` are those of whichever changefeed was furthest behind. */
   readonly changefeeds: readonly { readonly id: string; readonly checkpointLagMs: number | null }[];
-  /** Acknowledged operations of clients per second, from the first that began, or the end of YCSB's load, to the last that ended. */
+  /** Acknowledged client operations per second, from the first operation's start, or the end of YCSB's load phase, to the last one's end. */
   readonly throughput: {
     readonly seconds: number;
     readonly opsPerS: number;
@@ -64,7 +67,7 @@ export interface Report {
     readonly missing: number;
     readonly extra: number;
     readonly stale: number;
-    /** As in `Delivery`. */
+    /** The tables that differ from upstream's because a schema change was missed, as in `Delivery`. */
     readonly wrongTables?: readonly string[];
     readonly equal: boolean;
   } | null;
@@ -72,10 +75,10 @@ export interface Report {
     readonly intraAzBytes: number;
     readonly crossAzBytes: number;
     readonly byKind: Readonly<Record<string, number>>;
-    /** Bytes of every kind, for each ordered pair of zones that had any. */
+    /** The bytes of all traffic, for each ordered pair of zones that had any. */
     readonly byLink: readonly { readonly from: string; readonly to: string; readonly bytes: number }[];
   };
-  /** How the logs of upstream Regions travelled between zones; in every mode, so that two can be compared. */
+  /** The cross-zone Raft traffic of upstream Regions. Reported in every replication mode, so that modes can be compared. */
   readonly replication: ReplicationReport;
   /** What happened to Regions and leadership while writes were in flight. */
   readonly operations: {
@@ -86,19 +89,19 @@ export interface Report {
   };
   /** What a disaster cost; null without one. */
   readonly recovery: RecoveryReport | null;
-  /** How far the rehearsal of a plan has come; null in any other run. `realS`: until its last step, on the real cluster's clock. */
+  /** The progress of a rehearsed plan; null in any other run. `realS` is the time until its last step, on the real cluster's clock. */
   readonly rehearsal:
     | (Omit<RehearsalProgress, 'lastAt'> & { readonly realS: number; readonly plan: RehearsalSpec })
     | null;
-  /** One for each streaming cluster; null without any. */
+  /** One report for each streaming cluster; null without any. */
   readonly streaming: readonly StreamReport[] | null;
-  /** One for each `reads` workload; null without any. */
+  /** One report for each `reads` workload; null without any. */
   readonly reads: readonly ReaderReport[] | null;
-  /** Null without any. */
+  /** Statistics of the run's transactions; null without any. */
   readonly transactions: TransactionsReport | null;
   readonly drained: boolean;
   readonly incidents: readonly { readonly atMs: number; readonly words: string }[];
-  /** What broke no promise and is yet not well, such as a Region without a working leader. Also each `damage` and `notJudged`. */
+  /** Problems that violate no guarantee, such as a Region without a working leader. Each `damage` and `notJudged` entry is listed too. */
   readonly warnings: readonly string[];
 }
 
@@ -111,53 +114,56 @@ export interface NotJudgedReport extends CaveatReport {
 }
 
 export interface DamageReport extends CaveatReport {
-  /** The command that did it, as for `--do`; null where the scenario's settings did. */
+  /** The command that caused the damage, written as for `--do`; null if the scenario's settings caused it. */
   readonly cause: string | null;
 }
 
 export interface RecoveryReport {
-  /** Null: nothing was done about it. */
+  /** The recovery method; null if no recovery was attempted. */
   readonly way: ClaimingWay | 'restore' | null;
-  /** Of a switchover: when writes were told to stop. */
+  /** When the disaster happened; for a switchover, when writes were told to stop. */
   readonly disasterAtMs: number;
-  /** The downstream cluster is what upstream was then. A restored backup claims no such moment. */
+  /** The upstream timestamp whose state the downstream cluster claims to have. A restored backup makes no such claim. */
   readonly claimedTs: Ts | null;
-  /** How much of the newest data is missing; without a recovery since the oldest transaction that is not wholly there. */
+  /**
+   * The RPO: how much of the newest data is missing. Without a recovery, it counts from the oldest transaction that is not complete
+   * downstream.
+   */
   readonly rpoMs: number;
-  /** From the disaster until a client's transaction commits downstream, or a restore ends; null until then. */
+  /** The RTO: the time from the disaster until a client's transaction commits downstream, or a restore ends; null until then. */
   readonly rtoMs: number | null;
-  /** Together they last `rtoMs`. `wait`: no tool is at work. `prepare`: one finds out what it can do. */
+  /** The phases of the recovery, which add up to `rtoMs`. In `wait` no tool is running, and in `prepare` a tool finds out what it can do. */
   readonly phases: readonly { readonly name: string; readonly ms: number }[];
-  /** Transactions that clients were told are committed, and of which nothing is there, or only a part. */
+  /** Acknowledged transactions that the downstream cluster lacks entirely (lost) or in part (torn). */
   readonly lostTxns: number;
   readonly tornTxns: number;
-  /** After a recovery: the two are equal as of `claimedTs`. */
+  /** After a recovery, true if the downstream cluster equals upstream as of `claimedTs`. */
   readonly equal: boolean | null;
 }
 
 export interface ReplicationReport {
   readonly mode: string;
-  /** Entries that leaders took in. */
+  /** The number of entries that leaders appended. */
   readonly entries: number;
   /** How often an entry crossed zones, and the bytes of entries that did. */
   readonly copiesAcrossAz: number;
   readonly payloadAcrossAzBytes: number;
-  /** Bytes that did not cross zones because an agent there passed them on. */
+  /** The bytes that did not cross zones because a relay agent in the destination zone forwarded them. */
   readonly savedBytes: number;
-  /** Entries that agents passed on. */
+  /** The number of entries that relay agents forwarded. */
   readonly relayed: number;
-  /** Appends that a leader sent to another zone itself although the mode has agents, by reason. */
+  /** The appends that a leader sent directly to another zone although the mode has relay agents, by reason. */
   readonly fallbacks: Readonly<Record<string, number>>;
   /**
-   * What agents did besides passing on at once what they got: `disk-read`, `late-read` (done when its leader was deposed),
+   * Counts of what relay agents did besides forwarding entries at once: `disk-read`, `late-read` (finished after the leader was deposed),
    * `snapshot` and `snapshot-refused`.
    */
   readonly agents: Readonly<Record<string, number>>;
-  /** Messages within stores that told peers of zones, where each peer keeps that itself. */
+  /** The number of messages within stores that told peers about zones, if each peer keeps its own zone table. */
   readonly zoneNews: number;
-  /** Zones of stores that are known in all places together, each in each place. */
+  /** The number of store-to-zone entries that are kept, summed over every copy of the zone table. */
   readonly zonesKept: number;
-  /** From a leader's append until an entry is on the disk of a replica in another zone. */
+  /** The time from a leader's append until a replica in another zone has the entry on disk. */
   readonly targetLag: Quantiles | null;
   /** Raft traffic of each ordered pair of zones. `restBytes`: headers of appends, votes and so on. */
   readonly links: readonly {

@@ -1,13 +1,16 @@
 import type { ProcessId } from './ids.ts';
 
-/** `aborted`: by a conflict, which is an answer. `failed`: given up without an effect. `unknown`: it may have had one. */
+/**
+ * How a write ended. `aborted`: by a conflict, which counts as an answer. `failed`: given up, with no effect. `unknown`: it may have had an
+ * effect.
+ */
 export type WriteEnding = 'acked' | 'aborted' | 'failed' | 'unknown';
 
 export type WriteOp = 'put' | 'delete' | 'cas' | 'txn';
 
 /**
- * What a client tells whoever measures its service. The trace cannot do that: a transaction's first record follows its timestamp,
- * and one that finds nothing to write has no last record. These events are no part of the trace or of its fingerprint.
+ * An event that a client reports so that its service can be measured. The trace cannot serve for that: a transaction's first record follows
+ * its timestamp, and one that finds nothing to write has no last record. These events are not in the trace or its fingerprint.
  */
 export type RequestEvent =
   | {
@@ -15,11 +18,11 @@ export type RequestEvent =
       readonly client: ProcessId;
       readonly request: number;
       readonly op: WriteOp;
-      /** The first of its user keys. */
+      /** The first user key of the write. */
       readonly key: string;
     }
-  /** A statement of many calls has got one answered, so it is being served however long it takes. */
+  /** One call of a multi-call statement was answered, so the write is being served however long it takes. */
   | { readonly is: 'write-advanced'; readonly request: number }
-  /** Only the first end after a beginning counts. A transaction is answered before its thread is free. */
+  /** A write ended. Only the first end after a beginning counts: a transaction is answered before its thread is free. */
   | { readonly is: 'write-ended'; readonly request: number; readonly how: WriteEnding }
   | { readonly is: 'read-failed'; readonly client: ProcessId };

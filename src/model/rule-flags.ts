@@ -1,11 +1,11 @@
 import { extraRuleOn, ruleOn, type RunRules } from './config.ts';
 
-/** Rule ids by the names of their flags. */
+/** Maps the name of each flag to the id of its protocol rule. */
 type RuleTable = Readonly<Record<string, string>>;
 
 export type RuleFlags<Table> = { readonly [Name in keyof Table]: boolean };
 
-/** Rules as plain booleans, for hot paths. `extra` lists those that the real systems lack. */
+/** Returns protocol rules as plain booleans, for hot paths. `extra` lists the rules that the real systems lack. */
 export function ruleFlags<Table extends RuleTable>(
   rules: RunRules,
   table: Table,

@@ -12,11 +12,11 @@ import type { RefusalStatement } from './words/refusals.ts';
 export interface Schema {
   readonly version: number;
   readonly tables: readonly Table[];
-  /** Ids are not used again. */
+  /** The highest table id so far. Ids are never reused. */
   readonly tableIdMax: number;
 }
 
-/** What a user asks for. Names are without their database. A RENAME takes lists: `a,b` to `old,a`. */
+/** A schema change that a user requests. Table names omit the database. A RENAME takes lists: `a,b` to `old,a`. */
 export interface DdlRequest {
   readonly op: DdlOp;
   readonly table: string;
@@ -25,7 +25,7 @@ export interface DdlRequest {
   readonly to?: string;
 }
 
-/** The small row format has one byte for it. */
+/** The highest column id. TiDB's small row format has one byte for a column id. */
 const COLUMN_ID_MAX = 250;
 
 const PARAMETERS: Readonly<Record<DdlOp, readonly ('column' | 'default' | 'to')[]>> = {
@@ -50,7 +50,7 @@ export function schemaAfter({ tables, tableIdMax }: Schema, job: DdlJob): Schema
   };
 }
 
-/** The next job, or why TiDB would refuse the statement. */
+/** Returns the DDL job for a request, or why TiDB would refuse the statement. */
 export function planJob(schema: Schema, request: DdlRequest): Result<DdlJob, RefusalStatement> {
   const { op, table, to } = request;
   for (const parameter of ['column', 'default', 'to'] as const) {

@@ -1,8 +1,11 @@
 /** Finds and removes credentials in URIs. A link carries the whole document, so it would hand them to everybody who opens it. */
 
-/** Parameter names, in lower case and without separators. TiCDC masks by the same words (tiflow: pkg/util/uri.go). */
+/**
+ * Matches the names of secret URI parameters, in lower case and without separators. TiCDC masks by the same words (tiflow:
+ * pkg/util/uri.go).
+ */
 const SECRET_NAME = /passw|passphrase|pwd|secret|token|access|credential|signature|^sig$|.key$/;
-/** These name a file, an address or a key range. */
+/** Matches parameter names that look secret, but name a file, an address or a key range. */
 const HARMLESS_NAME = /(?:file|path|url)$|^(?:ssl|tls|start|end)key$/;
 const SCHEME = /^\s*[a-z][a-z\d+.-]*:\/\//i;
 /** A URI within other text ends at a blank or a double quote. A single quote ends it only at the end of a word. */
@@ -26,11 +29,11 @@ export function withoutSecretsInText(text: string): string {
   return text.replaceAll(URI_IN_TEXT, (found) => `://${withoutSecrets(found.slice('://'.length))}`);
 }
 
-/** Says what to do, and never repeats the secret. */
+/** The error for a URI with a secret. It says what to do, and never repeats the secret. */
 export const SECRET_REFUSED =
   'a URI with a secret is refused, since links are shared; leave out the password, key or token';
 
-/** People paste passwords without escaping them, so one may contain `/`, `?`, `#` and `@`. */
+/** Removes the password from a URI without its scheme. People paste passwords unescaped, so one may contain `/`, `?`, `#` and `@`. */
 function withoutPassword(rest: string): string {
   const colon = rest.search(/[:/?#]/);
   if (rest[colon] !== ':') return rest;

@@ -16,10 +16,10 @@ export type SeriesId =
   | 'write-qps'
   | 'read-qps';
 
-/** The age of a materialized view: `age:cluster/view`. */
+/** The id of the chart series for a materialized view's age: `age:cluster/view`. */
 export type AgeId = `age:${string}`;
 export type LineId = SeriesId | AgeId;
-/** The latency of a reader, or how long it has gone without an answer: `read:ID`. */
+/** The id of the chart series for a reader's latency, or its time without an answer: `read:ID`. */
 export type ReadId = `read:${string}`;
 
 /** Columns for charts: one value per bucket of simulated time; NaN where a bucket has no data. */
@@ -27,20 +27,20 @@ export interface SeriesWindow {
   readonly bucketUs: number;
   /** Start of each bucket, µs. */
   readonly t: Float64Array;
-  /** Milliseconds (lags and latencies), operations per second, or bytes for each write of the last second. */
+  /** The values of each series: milliseconds (lags and latencies), operations per second, or bytes per write in the last second. */
   readonly values: Readonly<Record<LineId | ReadId, Float64Array>>;
-  /** Of an imported cluster: its counts over the whole run, whatever the window. */
+  /** An imported cluster's counts over the whole run, whatever the window. */
   readonly census?: readonly CountPoint[];
-  /** Commands and faults on the same axis. */
+  /** The commands and faults to mark on the chart's time axis. */
   readonly marks: readonly MarkRow[];
 }
 
 export interface MarkRow {
   readonly at: SimTime;
   readonly kind: 'command' | 'fault' | 'heal' | 'refused' | 'violation' | 'outage' | 'caption' | 'drained';
-  /** A caption is plain text from the document; other marks are statements. */
+  /** The mark's text: plain text from the document for a caption, otherwise a statement. */
   readonly says: string | MarkStatement;
-  /** The index of its command in the document; null if no command caused it. */
+  /** The index in the document of the command that caused the mark; null if none did. */
   readonly command: number | null;
   /** The id of a caption. */
   readonly beat?: string;

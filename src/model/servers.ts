@@ -1,17 +1,20 @@
 import type { FlightFamily } from './frame.ts';
 
 interface ServerKind {
-  /** What it is, in a few words. */
+  /** A short name for this kind of server. */
   readonly name: string;
-  /** Its place in a space-time diagram, from the client downward. */
+  /** The position of this kind of server in a space-time diagram, from the client downward. */
   readonly rank: number;
-  /** Where its messages belong, by the part of their kind before the point. */
+  /** Maps the prefix of this server's message kinds, before the dot, to their message family. */
   readonly messages: Readonly<Record<string, FlightFamily>>;
-  /** It belongs to no TiKV cluster. */
+  /** True if this kind of server belongs to no TiKV cluster. */
   readonly apart?: true;
-  /** It writes nothing to a disk. */
+  /** True if this kind of server writes nothing to disk. */
   readonly diskless?: true;
-  /** It speaks no gRPC, or gRPC without a keepalive. TCP's own is answered by the machine, so its connections outlast a pause at either end. */
+  /**
+   * True if the server uses no gRPC keepalive. The machine answers TCP keepalives, so the server's connections survive a pause at either
+   * end.
+   */
   readonly noKeepalive?: true;
 }
 

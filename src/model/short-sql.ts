@@ -2,20 +2,20 @@ import { ACCOUNTS_ONLY, tableAt, type Catalogue } from './catalogue.ts';
 import { parseRecordKey, tableOfKey } from './record-key.ts';
 import { TS_MAX } from './ts.ts';
 
-/** A row's values as `readableValue` gives them. Null: no row. An old value that is not known is absent. */
+/** A changed row, with its values as `readableValue` formats them. A null value means no row; `oldValue` is absent if unknown. */
 export interface ReadableChange {
   readonly key: string;
   readonly value: string | null;
   readonly oldValue?: string | null | undefined;
 }
 
-/** `balance=103 note=…` has 103. Null for any other row. */
+/** Returns the balance in a formatted row, such as 103 for `balance=103 note=…`; null for any other row. */
 export function balanceOf(value: string | null): number | null {
   const found = /^balance=(-?\d+)/.exec(value ?? '');
   return found === null ? null : Number(found[1]);
 }
 
-/** A change as SQL that fits a picture: it has only the first column, which is the one that counts. Null for a raw key. */
+/** Formats a change as SQL short enough for a picture, with only the first column, which is the one that matters. Null for a raw key. */
 export function shortSql(
   { key, value, oldValue }: ReadableChange,
   catalogue: Catalogue = ACCOUNTS_ONLY,

@@ -4,13 +4,13 @@ import type { Parameters } from './sink-parameters.ts';
 import { parseSinkUri } from './sink-uri.ts';
 import type { SinkKind, SinkSpec } from './sink-uri.ts';
 
-/** What is wrong with a sink URI that still runs. Saved runs have such URIs and must open, so `parseSinkUri` lets them pass. */
+/** Finds the flaws of a sink URI that `parseSinkUri` lets pass, because saved runs have such URIs and must still open. */
 
 function parametersOf(uri: string): Parameters {
   return readParameters(/\?([^#]*)/.exec(uri)?.[1] ?? '');
 }
 
-/** Why the real product refuses the URI, or null. A new action is refused for it, and a document gets a warning. */
+/** Returns why the real product refuses a sink URI, or null. A new action with that URI is refused, and a document gets a warning. */
 export function whyRefused(uri: string): string | null {
   const spec = parseSinkUri(uri);
   if (!spec.ok) return null;
@@ -29,7 +29,7 @@ export function whyRefused(uri: string): string | null {
     : null;
 }
 
-/** The parameters that act. */
+/** The URI parameters that have an effect in Raftide, for each kind of sink. */
 const READ: Readonly<Record<SinkKind, string>> = {
   tikv: '',
   blackhole: '',
@@ -81,7 +81,7 @@ export function ignoredParameters(uri: string): string | null {
   return remarks.length === 0 ? null : remarks.join('; ');
 }
 
-/** The parameters in which these URIs differ, although none of their sinks acts on them. */
+/** Returns the parameters in which these URIs differ, but that have no effect on any of their sinks. */
 export function ignoredDifferences(uris: readonly string[]): string[] {
   const given = uris.map(parametersOf);
   const acting = new Set(
@@ -97,7 +97,7 @@ export function ignoredDifferences(uris: readonly string[]): string[] {
   );
 }
 
-/** The parameter that this kind of sink reads, but not with its format or server; empty for none. */
+/** Returns the parameter that this kind of sink accepts, but that has no effect with its format or server; '' for none. */
 function idleParameter(sink: SinkSpec): string {
   if (sink.kind === 'kafka')
     return sink.protocol === 'canal-json' ? 'max-batch-size' : 'enable-tidb-extension';

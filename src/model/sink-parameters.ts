@@ -1,12 +1,12 @@
 import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 
-/** What stands behind the `?` of a sink URI, by name. */
+/** The query parameters of a sink URI, by name. */
 export type Parameters = ReadonlyMap<string, string>;
 
 export const HOST = /^([A-Za-z0-9][A-Za-z0-9.-]*)(?::\d{1,5})?$/;
 
-/** The spellings of Go's `strconv.ParseBool`; null for anything else. */
+/** Parses a boolean as Go's `strconv.ParseBool` does; null for any other text. */
 export function goBool(text: string): boolean | null {
   if (/^(?:1|t|T|true|True|TRUE)$/.test(text)) return true;
   return /^(?:0|f|F|false|False|FALSE)$/.test(text) ? false : null;
@@ -44,10 +44,10 @@ const US_PER_UNIT: Readonly<Record<string, number>> = {
   ...{ s: 1_000_000, m: 60_000_000, h: 3_600_000_000 },
 };
 const DURATION_PART = /(\d+(?:\.\d*)?|\.\d+)(ns|[uµμm]?s|m|h)/gy;
-/** Go counts nanoseconds in 63 bits. */
+/** The longest duration that Go can parse, since it counts nanoseconds in 63 bits. */
 const DURATION_MAX_US = 9_223_372_036_854_776;
 
-/** What Go's `time.ParseDuration` reads, rounded to µs; null for what it refuses. */
+/** Parses a duration as Go's `time.ParseDuration` does, rounded to µs; null if Go would refuse it. */
 export function goDurationUs(text: string): number | null {
   const unsigned = text.replace(/^[+-]/, '');
   if (unsigned === '0') return 0;

@@ -9,7 +9,7 @@ import { sqlOf } from './sql-target.ts';
 import type { SqlTarget } from './sql-target.ts';
 import { US_PER_S } from './time.ts';
 
-/** The list of sinks: where a changefeed writes to, parsed from the URI that the real products take. */
+/** A changefeed's sink, parsed from the URI that the real products accept. */
 export type SinkSpec = TikvTarget | QueueTarget | StorageTarget | SqlTarget | { readonly kind: 'blackhole' };
 
 export type SinkKind = SinkSpec['kind'];
@@ -26,22 +26,22 @@ export interface QueueTarget {
   readonly server: ProcessId;
   readonly topic: string;
   readonly protocol: 'canal-json' | 'open-protocol';
-  /** Adds `_tidb` to Canal-JSON, and watermarks. */
+  /** True if the TiDB extension is on, which adds `_tidb` fields and watermarks to Canal-JSON. */
   readonly extension: boolean;
   readonly partitions: number;
-  /** Without `partition-num` it uses all partitions of a topic that exists. */
+  /** True if the URI has `partition-num`. Without it the sink uses all partitions of an existing topic. */
   readonly partitionsGiven: boolean;
-  /** Which partition a change of a table goes to: a rule of the changefeed's configuration file there, a parameter here. */
+  /** How a table's changes are assigned to partitions. TiCDC has this in the changefeed's configuration file; here it is a URI parameter. */
   readonly dispatcher: 'table' | 'index-value' | 'ts';
   readonly messageBytesMax: number;
-  /** Events in one message; Open Protocol only. */
+  /** The most events in one message; Open Protocol only. */
   readonly batchMax: number;
 }
 
 export interface StorageTarget {
   readonly kind: 's3';
   readonly server: ProcessId;
-  /** Bucket and prefix. */
+  /** The bucket and path prefix under which the sink writes. */
   readonly root: string;
   readonly protocol: 'canal-json' | 'csv';
   readonly extension: boolean;
@@ -53,7 +53,7 @@ export interface StorageTarget {
 export const DEFAULT_SINK = 'tikv://';
 
 interface UriParts {
-  /** In lower case, without `+ssl`. */
+  /** The URI's scheme in lower case, without `+ssl`. */
   readonly scheme: string;
   readonly host: string;
   readonly path: string;
@@ -63,9 +63,12 @@ interface UriParts {
 interface SinkTraits {
   readonly schemes: readonly string[];
   readonly parse: (uri: UriParts) => Result<SinkSpec>;
-  /** The kind of server that it writes to; null when it needs none of its own. */
+  /** The kind of server that the sink writes to; null if it needs no server of its own. */
   readonly server: ProcessKind | null;
-  /** Its changefeed cannot be split into spans. TiCDC ignores that setting for such sinks (tiflow: pkg/config/replica_config.go). */
+  /**
+   * True if a changefeed with this sink cannot be split into spans. TiCDC ignores that setting for such sinks (tiflow:
+   * pkg/config/replica_config.go).
+   */
   readonly wholeTables: boolean;
 }
 
@@ -112,16 +115,16 @@ export type TargetKind = NonNullable<(typeof SINKS)[SinkKind]['server']>;
 const URI = /^([a-z][a-z0-9+.-]*):\/\/([^/?#]*)([^?#]*)(?:\?([^#]*))?$/i;
 const TOPIC = /^[A-Za-z0-9._-]{1,249}$/;
 
-/** What TiCDC has and Raftide does not model. Its error codes would be untrue for them. */
+/** Sink schemes that TiCDC has and Raftide does not model. TiCDC's error codes would be wrong for them. */
 const OTHER_SCHEMES = /^(?:file|gcs|gs|azblob|azure|noop|pulsar(?:\+(?:ssl|https?))?)$/;
 const OTHER_PROTOCOLS = /^(?:canal|maxwell|avro|flat-avro|craft|debezium|simple)$/;
 
 const MIB = 1_048_576;
 
-/** The servers that exist anyway; a sink cannot be one of them. */
+/** Matches the names of Raftide's own servers, which a sink URI cannot use as its host. */
 const TAKEN = /^(?:r-)?(?:store|pd|etcd|capture|client|consumer)-|^s3$/;
 
-/** A failure begins with the code that the real product answers, where it has one. */
+/** Parses a sink URI. An error begins with the real product's error code, if it has one. */
 export function parseSinkUri(uri: string): Result<SinkSpec> {
   if (withoutSecrets(uri) !== uri) return fail(SECRET_REFUSED);
   const parts = URI.exec(uri);
@@ -144,7 +147,7 @@ export function parseSinkUri(uri: string): Result<SinkSpec> {
 
 function databaseOf({ scheme, host, parameters }: UriParts): Result<SinkSpec> {
   if (scheme === 'mysql') return sqlOf('mysql', host, parameters, TAKEN);
-  // Without a host it is the downstream cluster of the run, which `tikv://` also writes transactions to.
+  // `tidb://` without a host means the run's downstream cluster, to which `tikv://` also writes transactions.
   return host === '' ? ok({ kind: 'tikv' }) : sqlOf('tidb', host, parameters, TAKEN);
 }
 
@@ -198,8 +201,8 @@ function storageOf({ host: bucket, path, parameters: given }: UriParts): Result<
   const protocol = given.get('protocol')?.toLowerCase();
   if (protocol !== 'canal-json' && protocol !== 'csv')
     return fail(unknownProtocol(protocol, 'canal-json or csv'));
-  // What is out of bounds becomes the nearest bound (tiflow: pkg/sink/cloudstorage/config.go). A saved run may have an interval
-  // that is no duration: it keeps the default, and `whyRefused` in sink-advice.ts refuses it in a new action.
+  // A value out of bounds becomes the nearest bound (tiflow: pkg/sink/cloudstorage/config.go). A saved run may have an interval that is not
+  // a duration: it keeps the default, and `whyRefused` in sink-advice.ts refuses it in a new action.
   const flushIntervalUs = goDurationUs(given.get('flush-interval') ?? '') ?? 5 * US_PER_S;
   const fileSize = given.get('file-size') || String(64 * MIB);
   if (!/^[+-]?\d{1,18}$/.test(fileSize))
@@ -222,19 +225,19 @@ function unknownProtocol(got: string | undefined, known: string): string {
   return `CDC:ErrSinkUnknownProtocol: unknown '${got ?? ''}' message protocol for sink; expected protocol=${known}`;
 }
 
-/** Whether the changefeed keeps the downstream TiKV cluster up to date. */
+/** True if a sink URI writes to the downstream TiKV cluster. */
 export function writesToTikv(uri: string): boolean {
   const spec = parseSinkUri(uri);
   return spec.ok && spec.value.kind === 'tikv';
 }
 
-/** The SQL database that a sink writes to; null of every other sink. */
+/** Returns the SQL database that a sink URI writes to; null for every other kind of sink. */
 export function sqlTargetOf(uri: string = DEFAULT_SINK): SqlTarget | null {
   const spec = parseSinkUri(uri);
   return spec.ok && spec.value.kind === 'mysql' ? spec.value : null;
 }
 
-/** Both write to the second cluster, or to the same SQL database. */
+/** True if both sink URIs write to the downstream TiKV cluster, or to the same SQL database. */
 export function sameDownstream(a: string, b: string): boolean {
   const server = sqlTargetOf(a)?.server;
   return server === undefined ? writesToTikv(a) && writesToTikv(b) : server === sqlTargetOf(b)?.server;
@@ -245,7 +248,7 @@ export function serverOf(target: SinkSpec): { readonly id: ProcessId; readonly k
   return 'server' in target ? { id: target.server, kind: SINKS[target.kind].server } : null;
 }
 
-/** Other sinks carry only the rows of tables. */
+/** True if the sink can carry raw keys. The other sinks carry only table rows. */
 export function takesRawKeys(target: SinkSpec): boolean {
   switch (target.kind) {
     case 'tikv':
@@ -259,7 +262,7 @@ export function takesRawKeys(target: SinkSpec): boolean {
   }
 }
 
-/** A streaming cluster reads canal-json, and needs the watermarks of TiDB's extension. */
+/** True if a streaming cluster can read this sink's topic, which takes Canal-JSON with the watermarks of TiDB's extension. */
 export function suitsViews(target: SinkSpec): target is QueueTarget {
   return target.kind === 'kafka' && target.protocol === 'canal-json' && target.extension;
 }

@@ -2,7 +2,7 @@ import type { ProcessId, RegionId } from './ids.ts';
 import { LIMIT_IDS, type LimitId } from './server-limits.ts';
 import type { SimTime } from './time.ts';
 
-/** Branches that exist for a rare case, and moments between two durable steps. The part before the dot names the subsystem. */
+/** The coverage points: branches for rare cases, and moments between two durable steps. The part before the dot names the subsystem. */
 const PLACES = [
   // Raft and the raftstore.
   'raft.apply-overtaken-by-snapshot',
@@ -192,10 +192,13 @@ const PLACES = [
   'stream.view-moved',
 ] as const;
 
-/** A "sometimes" mark: something that a thorough search should see at least once. Each limit has one, for when it is reached. */
+/**
+ * The id of a coverage point: something that a thorough search should reach at least once. Each server limit has one, for when it is
+ * reached.
+ */
 export type SometimesId = (typeof PLACES)[number] | `limit.${LimitId}`;
 
-/** Every mark. Servers import only the type, which keeps this list out of the page's first load. */
+/** Every coverage point. Servers import only the type, which keeps this list out of the page's first load. */
 export const SOMETIMES_IDS: readonly SometimesId[] = [
   ...PLACES,
   ...LIMIT_IDS.map((id) => `limit.${id}` as const),
@@ -208,7 +211,7 @@ export type SometimesListener = (
   at: SimTime,
 ) => void;
 
-/** A mark at the moment when a server reached it. */
+/** A coverage point, with the server that reached it and when. */
 export interface Reached {
   readonly mark: SometimesId;
   readonly process: ProcessId;
@@ -216,7 +219,7 @@ export interface Reached {
   readonly at: SimTime;
 }
 
-/** Where a trial leaves the run that it replays. Each `salt` gives another continuation. */
+/** The point at which a hunt's trial diverges from the run that it replays. Each `salt` gives another continuation. */
 export interface Branch extends Omit<Reached, 'mark' | 'process'> {
   readonly process: ProcessId | null;
   readonly salt: number;

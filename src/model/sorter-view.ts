@@ -4,24 +4,24 @@ import type { SimTime } from './time.ts';
 import type { Ts } from './ts.ts';
 import type { Held } from './words/held.ts';
 
-/** One span's sorter, from inside its capture. It is asked for only while it is shown, so no frame has it. */
+/** The state of one span's sorter inside its capture. The page requests it only while it is shown, so it is not part of a frame. */
 export interface SorterView {
   readonly at: SimTime;
-  /** The user key by which the span was chosen. It leads to the successor of a dead capture, too. */
+  /** The user key by which the span was chosen. It also finds the capture that takes over from a dead one. */
   readonly key: string;
-  /** Null while no running capture has the span. */
+  /** The capture that has the span; null while no running capture does. */
   readonly process: ProcessId | null;
-  /** Rows up to here may leave. */
+  /** The sorter may release rows up to this timestamp. */
   readonly watermark: Ts;
   readonly depth: number;
   /** Each subscription, with the resolved ts that the capture has received. */
   readonly streams: readonly (KeyRange & { readonly resolved: Ts; readonly isScanning: boolean })[];
-  /** The oldest commits above the watermark, oldest first, and the number of all. */
+  /** The oldest commits above the watermark, oldest first, and the total number of such commits. */
   readonly lines: readonly SorterLine[];
   readonly linesTotal: number;
-  /** Rows below the watermark that cannot leave, and why. */
+  /** The number of rows below the watermark that the sorter cannot release, and why. */
   readonly held: { readonly rows: number; readonly by: Held } | null;
-  /** The newest commits that have left, newest first. */
+  /** The latest commits that the sorter has released, newest first. */
   readonly sent: readonly SentLine[];
   readonly isSql: boolean;
 }
@@ -34,17 +34,17 @@ export interface SorterLine {
 
 export interface SorterRow {
   readonly key: string;
-  /** `coming`: proposed upstream, and not here yet. `early`: it has left although it is above the watermark. */
+  /** The row's state. `coming`: proposed upstream, but not yet in the sorter. `early`: released although it is above the watermark. */
   readonly state: 'waiting' | 'coming' | 'early';
-  /** In a large transaction it stands for all such rows of its Region. */
+  /** The number of rows that this entry represents: in a large transaction, all rows of its Region in the same state. */
   readonly count: number;
-  /** What it adds to an account; null outside a bank. */
+  /** The amount that the row adds to an account; null outside the bank workload. */
   readonly amount: number | null;
 }
 
 export interface SentLine {
   readonly ts: Ts;
-  /** The first of `count` rows. Without a text, a row has not left with the others. */
+  /** The first of the commit's `count` rows. A row with null `text` was not released with the others. */
   readonly rows: readonly { readonly key: string; readonly text: string | null }[];
   readonly count: number;
 }

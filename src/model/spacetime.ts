@@ -5,32 +5,33 @@ import type { SimTime } from './time.ts';
 import type { TraceEvent } from './trace.ts';
 
 /**
- * A piece of the run as a space-time diagram: every queue item that was handled in `[from, to]`, with the item that
- * caused it, and what was observed meanwhile. Of what has not been computed yet only messages in flight are known. Lamport's picture: processes are lines, messages go between them.
+ * A time range of the run as a Lamport space-time diagram, with processes as lines and messages between them. It has every queue item
+ * handled in `[from, to]`, the item that caused each, and what was observed meanwhile. Beyond the computed part of the run, only messages
+ * in flight are known.
  */
 export interface SpaceTime {
   readonly from: SimTime;
   readonly to: SimTime;
-  /** In handling order: ascending by `at`, then by when they were handled. */
+  /** The queue items, in the order in which they were handled. */
   readonly items: readonly SpaceTimeItem[];
   /** Messages sent in the window that had not arrived at its end. */
   readonly pending: readonly SpaceTimeMessage[];
   readonly notes: readonly SpaceTimeNote[];
-  /** More happened than one diagram holds: it ends earlier than was asked. */
+  /** True if the diagram ends earlier than requested, because more happened than it can hold. */
   readonly cut: boolean;
 }
 
 export interface SpaceTimeItem {
-  /** The item's sequence number; `cause` is that of the item during which it was made, 0 for a person's command. */
+  /** The item's sequence number. `cause` is that of the item whose handling created it, or 0 for a user's command. */
   readonly seq: number;
   readonly cause: number;
-  /** When it was handled, at `process`. */
+  /** When `process` handled the item. */
   readonly at: SimTime;
   readonly process: ProcessId;
   readonly type: 'message' | 'timer' | 'disk' | 'work' | 'other';
-  /** Timer or work kind; '' for messages. */
+  /** The kind of timer or work; '' for a message. */
   readonly label: string;
-  /** Null unless `type` is `message`. */
+  /** The delivered message; null unless `type` is `message`. */
   readonly message: SpaceTimeMessage | null;
 }
 
@@ -40,23 +41,23 @@ export interface SpaceTimeMessage {
   readonly from: ProcessId;
   readonly to: ProcessId;
   readonly sentAt: SimTime;
-  /** When it arrives, or would have. */
+  /** When the message arrives, or would have arrived. */
   readonly dueAt: SimTime;
   readonly label: string;
   readonly family: FlightFamily;
   readonly shape: FlightShape;
-  /** 0 when it is about none, or about several. */
+  /** The Region that the message concerns; 0 for none or several. */
   readonly region: number;
   readonly bytes: number;
-  /** It died on the way. */
+  /** True if the message was lost in transit. */
   readonly dropped: boolean;
-  /** It waits behind a cut or for a handshake, and may still arrive. */
+  /** True if the message is waiting behind a network partition or for a handshake, and may still arrive. */
   readonly waits?: true;
-  /** Only the page asks for it. */
+  /** What the message carries. Present only on request, which only the page makes. */
   readonly content?: MessageContent;
 }
 
-/** Something observed that a reader of the diagram wants to see as a mark on a process's line. */
+/** A trace event that the space-time diagram shows as a mark on a process's line. */
 export interface SpaceTimeNote {
   readonly n: number;
   readonly at: SimTime;

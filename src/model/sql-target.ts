@@ -4,35 +4,35 @@ import type { ProcessId } from './ids.ts';
 import { goBool, goDurationUs, HOST } from './sink-parameters.ts';
 import type { Parameters } from './sink-parameters.ts';
 
-/** An SQL database, with the parameters that TiCDC takes (tiflow: pkg/sink/mysql/config.go). */
+/** A sink to an SQL database, with the parameters that TiCDC takes (tiflow: pkg/sink/mysql/config.go). */
 export interface SqlTarget {
   readonly kind: 'mysql';
   /** The database server, as a process of the run. */
   readonly server: ProcessId;
   /**
-   * Whether a server of this address is TiDB; one that exists already knows better. TiDB builds an index without its client, and takes
-   * the new values of several rows in one UPDATE.
+   * True if a new server at this address would be TiDB; an existing server keeps its own kind. TiDB builds an index without keeping its
+   * client waiting, and takes the new values of several rows in one UPDATE.
    */
   readonly tidb: boolean;
-  /** Connections that write at the same time. */
+  /** The number of connections that write concurrently. */
   readonly workers: number;
-  /** A connection begins to write when it has so many rows. */
+  /** A connection begins to write when it has collected this many rows. */
   readonly txnRowsMax: number;
   readonly multiUpdateRowsMax: number;
   readonly multiUpdateBytesMax: number;
-  /** REPLACE and DELETE only: whatever is there already is written over. */
+  /** True if the sink uses only REPLACE and DELETE, and so overwrites existing rows. */
   readonly safeMode: boolean;
-  /** Several rows of a transaction become one statement. */
+  /** True if several rows of a transaction are combined into one statement. */
   readonly batch: boolean;
-  /** `none`: a large transaction may arrive in pieces. */
+  /** The sink's transaction atomicity. With `none`, a large transaction may arrive in pieces. */
   readonly atomicity: 'none' | 'table';
   readonly writeTimeoutUs: number;
 }
 
-/** Longer than any run, and small enough to be added to a moment. */
+/** The longest timeout: longer than any run, and small enough to be added to a simulated time. */
 const TIMEOUT_MAX_US = 1_000_000_000_000;
 
-/** `taken`: servers that exist anyway. */
+/** Builds an SQL sink from its URI's parts. `taken` matches the names of Raftide's own servers, which the host must not use. */
 export function sqlOf(
   scheme: 'mysql' | 'tidb',
   host: string,
@@ -85,13 +85,16 @@ export function sqlOf(
   });
 }
 
-/** TiCDC treats both schemes alike and asks the server (tiflow: pkg/sink/mysql/db_helper.go), so the address counts first. */
+/**
+ * Guesses whether the server is TiDB. TiCDC treats both schemes alike and asks the server (tiflow: pkg/sink/mysql/db_helper.go), so the
+ * address takes priority over the scheme.
+ */
 function isTidb(scheme: 'mysql' | 'tidb', host: string): boolean {
   if (/^tidb|:4000$/i.test(host)) return true;
   return scheme === 'tidb' && !/^mysql|:3306$/i.test(host);
 }
 
-/** What is too small is refused, what is too large becomes the largest, as there. */
+/** Parses an integer parameter. As in TiCDC, a value below `min` is refused, and one above `max` becomes `max`. */
 function countOf(
   given: Parameters,
   name: string,

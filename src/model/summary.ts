@@ -2,40 +2,40 @@ import type { Scope, ViewName } from './streaming/spec.ts';
 import type { SimTime } from './time.ts';
 import type { FigureValues } from './figure-table.ts';
 
-/** What was measured over a stretch of a run. Endings and the table of a design print it. */
+/** The measurements of a time range of a run, as printed in a story's ending and in a design's table. */
 export interface Summary {
   readonly from: SimTime;
   readonly to: SimTime;
-  /** With several streaming clusters, those of views are the first one's. */
+  /** The metrics of the range. With several streaming clusters, the view metrics are the first cluster's. */
   readonly figures: FigureValues;
-  /** Null unless the worst lag stands out from the usual one. */
+  /** The lag spike in the range; null unless the worst lag is clearly above the normal lag. */
   readonly lagPeak: LagPeak | null;
   readonly streams: readonly StreamSummary[];
-  /** The alert rules that fired for the first time in the stretch, in that order. */
+  /** The alert rules that fired for the first time in the range, in the order in which they fired. */
   readonly alerts: readonly { readonly alert: string; readonly at: SimTime }[];
-  /** Each reader's median latency. Unlike the rest, it covers the whole run so far. */
+  /** Each reader's median latency. Unlike the other fields of the summary, it covers the whole run so far. */
   readonly readers: readonly { readonly id: string; readonly medianUs: number }[];
 }
 
 export interface LagPeak {
-  /** How long the lag stayed above the usual one; null while it does. */
+  /** How long the lag stayed above normal; null while it still is. */
   readonly recoveredInUs: number | null;
 }
 
 export interface StreamSummary {
   readonly id: string;
   readonly scope: Scope;
-  /** `fellBehind`: it grew older than its barriers and its changefeed explain. */
+  /** Each view's worst age. `fellBehind` is true if that exceeded what its barriers and its changefeed explain. */
   readonly views: readonly {
     readonly name: ViewName;
     readonly worstUs: number;
     readonly fellBehind: boolean;
-    /** A command has slowed or failed it, or stopped its node. */
+    /** True if a command has slowed or failed the view, or stopped its node. */
     readonly isTroubled: boolean;
   }[];
-  /** Each view that was restarted, once. */
+  /** The views that were restarted, each listed once. */
   readonly restarted: readonly ViewName[];
-  /** How many of them the first failure restarted. */
+  /** The number of views that the first failure restarted. */
   readonly restartedFirst: number;
   readonly figures: FigureValues;
 }

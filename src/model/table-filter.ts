@@ -6,7 +6,7 @@ import type { Table } from './table-row.ts';
 /** Rules that choose tables by name, such as `bank.*` and `!bank.audit` (tidb: pkg/util/table-filter). Absent or empty: every table. */
 export type TableFilter = readonly string[] | undefined;
 
-/** One character of a name, or with `*` any number of them. */
+/** One element of a name pattern: a test for one character, or `*` for any number of characters. */
 type Piece = '*' | ((char: string) => boolean);
 
 interface Rule {
@@ -18,21 +18,21 @@ interface Rule {
 const QUOTED = /^(?:"(?:""|[^"])+"|`(?:``|[^`])+`)/;
 const WILDCARD = /^(?:[\w$*?\u0080-\uffff]|\\[^\da-z]|\[(?:\\[^\da-z]|[^\\\]])+\])/;
 
-/** As an action takes them: `bank.*,!bank.audit`. */
+/** Splits filter rules as an action takes them: `bank.*,!bank.audit`. */
 export function splitRules(text: string): readonly string[] {
   return text.split(',').map((rule) => rule.trim());
 }
 
-/** What was expected instead of this text; null for a rule. */
+/** Returns what was expected instead of `text`; null if it is a valid filter rule. */
 export function whyNoRule(text: string): string | null {
   const rule = parseRule(text);
   return rule.ok ? null : rule.error;
 }
 
-/** Checks ask for every row, so each filter is parsed once and each name matched once. */
+/** Caches each filter's result by table name, because checks ask for every row. */
 const answers = new WeakMap<readonly string[], Map<string, boolean>>();
 
-/** `name`: `bank.journal`. The last rule that matches decides, and a table that none matches is left out. */
+/** True if the filter selects a table, named like `bank.journal`. The last matching rule decides, and a table that matches none is excluded. */
 export function filterAccepts(filter: TableFilter, name: string): boolean {
   if (filter === undefined || filter.length === 0) return true;
   const known = answers.get(filter) ?? new Map<string, boolean>();
@@ -46,7 +46,7 @@ export function chosenTables(filter: TableFilter, tables: readonly Table[]): rea
   return filter === undefined ? tables : tables.filter(({ name }) => filterAccepts(filter, name));
 }
 
-/** A schema change goes by the name that its table had before it (tiflow: cdc/puller/ddl_puller.go). */
+/** True if the filter selects a schema change, judged by the table's name before the change (tiflow: cdc/puller/ddl_puller.go). */
 export function filterAcceptsJob(filter: TableFilter, { before, after }: DdlJob): boolean {
   return filterAccepts(filter, (before ?? after)?.name ?? '');
 }
@@ -59,7 +59,7 @@ function decide(filter: readonly string[], name: string): boolean {
   return last?.ok === true && last.value.accepts;
 }
 
-/** Without backtracking: a rule comes from a link, and must not be able to hang the page. */
+/** Matches a name against a pattern without backtracking: a rule can come from a link, and must not be able to hang the page. */
 function fits(pieces: readonly Piece[], name: string): boolean {
   let reached = Array.from({ length: name.length + 1 }, (_, length) => length === 0);
   for (const piece of pieces) {
@@ -73,7 +73,7 @@ function fits(pieces: readonly Piece[], name: string): boolean {
   return reached[name.length] === true;
 }
 
-/** Names are compared without case, as TiCDC does by default. */
+/** Parses a filter rule. Names are case-insensitive, as in TiCDC by default. */
 function parseRule(text: string): Result<Rule> {
   const line = text.trim().toLowerCase();
   const accepts = !line.startsWith('!');
@@ -88,7 +88,7 @@ function parseRule(text: string): Result<Rule> {
   );
 }
 
-/** Reads as far as the text is a pattern. */
+/** Parses the longest prefix of `text` that is a name pattern, and returns the rest too. */
 function parsePattern(text: string): { readonly pieces: readonly Piece[]; readonly rest: string } {
   const quoted = QUOTED.exec(text)?.[0];
   if (quoted !== undefined) {

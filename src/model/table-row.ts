@@ -14,22 +14,22 @@ export interface Column {
   readonly id: number;
   readonly name: string;
   readonly type: 'int' | 'text';
-  /** Of an added column: what the rows have that are older than it. Absent: NULL. */
+  /** The value of an added column in rows that are older than the column; NULL if absent. */
   readonly default?: number;
 }
 
 export interface Table {
   readonly id: number;
   readonly name: string;
-  /** Ascending by id. The handle is the primary key and not in the row. */
+  /** The columns, ascending by id. The handle is the primary key, and is not stored in the row. */
   readonly columns: readonly Column[];
-  /** The largest column id that it ever had: the id of a dropped column is not used again. Absent: that of its last column. */
+  /** The largest column id that the table ever had, since a dropped column's id is not reused. If absent, the id of its last column. */
   readonly columnIdMax?: number;
   /** The columns that have an index. */
   readonly indexes?: readonly string[];
-  /** Rows that count when an index is built. Nobody can read them. */
+  /** The number of rows that building an index has to process. These rows cannot be read. */
   readonly rows?: number;
-  /** The commit ts of the schema change that gave it this definition. Absent: it is as old as the run. */
+  /** The commit ts of the schema change that gave the table this definition; absent for an initial definition. */
   readonly changedTs?: Ts;
 }
 
@@ -43,7 +43,7 @@ export const ACCOUNTS: Table = {
   ],
 };
 
-/** What every other table begins with. Columns that are added later hold integers. */
+/** The initial columns of every table except the accounts. Columns that are added later hold integers. */
 export const FIRST_COLUMNS: readonly Column[] = [
   { id: 2, name: 'amount', type: 'int' },
   { id: 3, name: 'note', type: 'text' },
@@ -51,7 +51,7 @@ export const FIRST_COLUMNS: readonly Column[] = [
 
 export type Cell = number | string | null;
 
-/** One cell per column of the table. */
+/** Encodes a row in TiDB's row format v2, from one cell for each column of the table. */
 export function encodeRow(table: Table, cells: readonly Cell[]): string {
   assert(cells.length === table.columns.length, `${table.name} has ${table.columns.length} columns`);
   let ids = '';
@@ -77,7 +77,7 @@ export function isRow(value: string): boolean {
   return value.charCodeAt(0) === VERSION;
 }
 
-/** One cell per column of the table. A column that was added after the row was written has its default. */
+/** Decodes a row into one cell for each column of the table. A column added after the row was written gets its default. */
 export function decodeRow(table: Table, value: string): readonly Cell[] {
   const stored = storedColumns(value);
   return table.columns.map((column) => {
@@ -103,8 +103,8 @@ export function storedColumns(value: string): ReadonlyMap<number, string | null>
 }
 
 /**
- * How a value is shown: the columns of a record (`balance=97 note=…`), any other value as it is. Stores know no schema, so an added
- * column goes by its id: `c4=7`.
+ * Formats a value for display: a record as its columns (`balance=97 note=…`), any other value unchanged. Stores know no schema, so an added
+ * column is shown by its id: `c4=7`.
  */
 export function readableValue(userKey: string, value: string | null): string | null {
   const table = value !== null && isRow(value) ? tableOfKey(userKey) : 0;

@@ -38,18 +38,18 @@ const ERRORS = {
 
 export type TargetErrorId = keyof typeof ERRORS;
 
-/** The errors of one kind of server, by its own names. */
+/** The errors of one kind of target server, under the names that it uses. */
 export type TargetError<K extends ProcessKind> = {
   [Id in TargetErrorId]: (typeof ERRORS)[Id] extends Record<K, infer Name> ? Name : never;
 }[TargetErrorId];
 
 export const TARGET_ERRORS = Object.keys(ERRORS) as readonly TargetErrorId[];
 
-/** What is written to a target. `metadata`: watermarks, index files, and the definitions that stand beside rows. */
+/** The kinds of writes to a target. `metadata`: watermarks, index files, and the table definitions stored next to rows. */
 export const WRITE_KINDS = ['rows', 'schema-changes', 'metadata'] as const;
 export type WriteKind = (typeof WRITE_KINDS)[number];
 
-/** Which writes a target refuses, and with what. */
+/** Which writes a target refuses, and with which error. */
 export interface WriteRefusal {
   readonly error: TargetErrorId;
   readonly on: WriteKind | 'all';
@@ -57,13 +57,13 @@ export interface WriteRefusal {
   readonly aboveBytes: number;
 }
 
-/** Null where that kind of server has no such error. */
+/** Returns an error's name on the given kind of server; null if that kind has no such error. */
 export function nameOfError<K extends ProcessKind>(error: TargetErrorId, kind: K): TargetError<K> | null {
   const names: Partial<Record<ProcessKind, string>> = ERRORS[error];
   return (names[kind] ?? null) as TargetError<K> | null;
 }
 
-/** None for a process that no changefeed can write to, such as the storage of a streaming cluster. */
+/** Returns the errors that a process can be made to answer with; none if no changefeed can write to it, like a streaming cluster's storage. */
 export function errorsOf({
   id,
   kind,

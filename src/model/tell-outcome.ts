@@ -4,9 +4,12 @@ import { isAnyCheckpointRefuted } from './refuted.ts';
 import { isLostUpstream } from './verdict.ts';
 import type { DeliveryName, NamedRegions, OutcomeStatement, ReaderClause } from './words/outcome.ts';
 
-/** Chooses the sentences for an outcome. They lead with time: a stuck thread sends nothing more, so percentiles hardly move. */
+/**
+ * Chooses the sentences that describe an outcome. They lead with durations, because a stuck thread sends nothing more, so percentiles
+ * hardly move.
+ */
 
-/** Service, reads and delivery, then what was damaged or not judged. Violations have their own words. */
+/** Describes an outcome: writes, reads and delivery, then what was damaged or not judged. Violations are described elsewhere. */
 export function tellOutcome(outcome: Outcome): OutcomeStatement[] {
   if (outcome.atMs === 0) return [['outcome.nothing-yet']];
   const service = [...tellService(outcome), ...tellReads(outcome)];
@@ -19,7 +22,7 @@ export function tellOutcome(outcome: Outcome): OutcomeStatement[] {
   return [...told, ...tellCaveats(outcome)];
 }
 
-/** The commands that did not do what they say, and those that a person could not give any more. */
+/** Describes the commands that did not take effect, and those that would be refused as new actions. */
 export function tellCommands({ notCarriedOut, discouraged }: Outcome): OutcomeStatement[] {
   return [
     ...discouraged.map(({ says, why }): OutcomeStatement => ['outcome.discouraged', says, why]),
@@ -49,7 +52,7 @@ export function tellService(outcome: Outcome): OutcomeStatement[] {
   return [['outcome.all-answered', answered, latency?.maxMs ?? 0], ...told];
 }
 
-/** What the `reads` workloads lack or have lacked; empty if nothing. */
+/** Describes the current and past gaps and failures of the `reads` workloads; empty if there were none. */
 export function tellLackOfReads({ reads }: Outcome): OutcomeStatement[] {
   if (reads === undefined) return [];
   const { answered, failed, stuck, longestGap, openGaps } = reads;
@@ -64,7 +67,7 @@ export function tellLackOfReads({ reads }: Outcome): OutcomeStatement[] {
   return told;
 }
 
-/** The same, or else how many reads were answered; empty without readers. */
+/** Describes the readers' gaps and failures, or else how many reads were answered; empty without readers. */
 export function tellReads(outcome: Outcome): OutcomeStatement[] {
   const lack = tellLackOfReads(outcome);
   return lack.length > 0 || outcome.reads === undefined
@@ -81,7 +84,7 @@ export function readerClause({
   return [`effect.${figure}`, subject ?? '', b, a];
 }
 
-/** What has no service right now; empty if everything has. */
+/** Describes what has no write service right now; empty if everything has. */
 export function tellOpenGaps(outcome: Outcome): OutcomeStatement[] {
   const { service, atMs } = outcome;
   const open = service.gaps.filter(({ untilMs }) => untilMs === null);
@@ -128,14 +131,14 @@ function tellClosedGaps({ service: { gaps }, atMs }: Outcome): OutcomeStatement[
   if (moved !== undefined) return [['outcome.back', lengthMs(moved, atMs)]];
   const outages = gaps.filter((gap) => !isLockWait(gap));
   if (outages.length === 0) return tellLockWait(gaps, atMs);
-  // A short wait elsewhere must not be told with the length of the longest.
+  // Regions with only a short gap are left out, so that they are not reported with the length of the longest.
   const longest = longestMs(outages, atMs);
   const regions = regionsOf(outages.filter((gap) => 2 * lengthMs(gap, atMs) >= longest));
   const longer = gaps.filter((gap) => lengthMs(gap, atMs) > longest);
   return [['outcome.gap-over', regions, longest], ...tellLockWait(longer, atMs)];
 }
 
-/** The longest of some waits for locks. */
+/** Describes the longest of the given gaps, if it is a wait for a row lock. */
 function tellLockWait(gaps: readonly Gap[], atMs: number): OutcomeStatement[] {
   const [gap] = gaps.toSorted((a, b) => lengthMs(b, atMs) - lengthMs(a, atMs));
   return gap?.lockedKey === undefined
@@ -143,7 +146,7 @@ function tellLockWait(gaps: readonly Gap[], atMs: number): OutcomeStatement[] {
     : [['outcome.locked', gap.lockedKey, lengthMs(gap, atMs), gap.untilMs !== null]];
 }
 
-/** Empty if any of the gaps has all keys. */
+/** Returns the Regions that the gaps affect; empty if any gap affects all keys. */
 export function regionsOf(gaps: readonly Gap[]): NamedRegions {
   if (gaps.some(({ regions }) => regions.length === 0)) return [];
   const weights = new Map(
@@ -157,7 +160,7 @@ function longestMs(gaps: readonly Gap[], atMs: number): number {
   return Math.max(...gaps.map((gap) => lengthMs(gap, atMs)));
 }
 
-/** The changefeeds, then the views. Of several that are stuck the worst stands for the rest. */
+/** Describes the changefeeds, then the views. If several are stuck, only the worst is described in full. */
 export function tellDelivery(outcome: Outcome): OutcomeStatement[] {
   const { delivery, atRest } = outcome;
   const changefeeds = delivery.filter(({ kind }) => kind === 'changefeed');
@@ -190,7 +193,7 @@ export function tellDelivery(outcome: Outcome): OutcomeStatement[] {
   ];
 }
 
-/** What a changefeed that does not follow is doing, since when, and why. */
+/** Describes a changefeed that is not keeping up: its state, since when, and why. */
 export function tellStuck(
   { id, state, lagMs, lacking, sinceMs, why, restarts }: Delivery,
   name: DeliveryName = ['name.changefeed', id],
@@ -215,7 +218,7 @@ function tellViews(views: readonly Delivery[], changefeedsFollow: boolean): Outc
   return [['outcome.views-follow', readable.length, oldestMs(readable)]];
 }
 
-/** The first of each kind that the sentences before have not told. */
+/** Describes the first damage and the first unjudged item that the earlier sentences do not cover. */
 function tellCaveats({ damage, notJudged }: Outcome): OutcomeStatement[] {
   const damaged = damage.find((says) => !isLostUpstream(says));
   const unjudged = notJudged.find(({ says }) => says[0] !== 'unjudged.unfinished');

@@ -1,7 +1,7 @@
 import type { Outcome } from './outcome.ts';
 import type { ReplicationReport } from './report.ts';
 
-/** Of a run in which nothing was replicated. Tests only. */
+/** The replication report of a run in which nothing was replicated. For tests only. */
 export const NO_REPLICATION: ReplicationReport = {
   mode: 'leader',
   entries: 0,

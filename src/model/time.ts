@@ -5,14 +5,14 @@ export const US_PER_MS = 1_000;
 export const US_PER_S = 1_000_000;
 
 const UNITS: readonly (readonly [RegExp, number])[] = [
-  // The micro sign and the Greek letter look alike.
+  // Accepts both the micro sign and the Greek letter mu, which look alike.
   [/^[u\u00b5\u03bc]s$/, 1],
   [/^ms$/, US_PER_MS],
   [/^(s|secs?|seconds?)$/, US_PER_S],
   [/^(m|mins?|minutes?)$/, 60 * US_PER_S],
   [/^(h|hours?)$/, 3_600 * US_PER_S],
 ];
-/** A comma before three digits may as well group thousands, so it is not read. */
+/** Matches one number and unit of a duration. A comma before three digits could be a thousands separator, so it is not accepted. */
 const PART = /^(\d+(?:\.\d+|,\d\d?)?|\.\d+)\s*(\p{L}*)\s*/u;
 
 /** Parses `12.5s`, `12,5s`, `300ms`, `1m30s`, `3 min 20 s` or a bare number of seconds; null when it is none of them. */
@@ -40,12 +40,12 @@ export function parseSignedDuration(text: string): number | null {
   return length === null ? null : -length;
 }
 
-/** `12.480 s`, always with three decimals: the form the page and the log use for a moment. */
+/** Formats a simulated time as the page and the log do, always with three decimals: `12.480 s`. */
 export function formatMoment(at: SimTime): string {
   return `${(at / US_PER_S).toFixed(3)} s`;
 }
 
-/** `12.480031 s`, to the microsecond: where two moments lie closer together than {@link formatMoment} tells apart. */
+/** Formats a simulated time to the microsecond, `12.480031 s`, for times too close together for {@link formatMoment}. */
 export function formatInstant(at: SimTime): string {
   return `${(at / US_PER_S).toFixed(6)} s`;
 }

@@ -4,17 +4,18 @@ import type { OutcomeStatement } from './words/outcome.ts';
 import type { PointNote } from './words/point.ts';
 
 /**
- * The figures that a trade-off plots. Each point is one seed, so two values count as different only beyond a `share` of the greater
- * and the `least` amount. `grows`: a longer run could only raise it, so an unfinished run gives a lower bound.
+ * The metrics that a trade-off chart plots. Each point is one seed, so two values count as different only if they differ by more than
+ * `share` of the greater and by more than `least`. `grows` means that a longer run could only raise the metric, so an unfinished run gives
+ * a lower bound.
  */
 export const PLOTTED = {
   opsPerS: { share: 0.1, least: 1, grows: false },
   writeP50Ms: { share: 0.1, least: 0.3, grows: false },
   writeP99Ms: { share: 0.25, least: 2, grows: false },
-  // An election timeout is drawn from one to two times its setting.
+  // The tolerance is wide because an election timeout is drawn from one to two times its setting.
   withoutServiceMs: { share: 0.5, least: 100, grows: true },
   medianLagMs: { share: 0.1, least: 150, grows: false },
-  // Random back-offs move a long lag by a fifth.
+  // Random backoffs change a long lag by a fifth.
   worstLagMs: { share: 0.2, least: 500, grows: true },
   sessionsLost: { share: 0, least: 0, grows: true },
   medianAtRiskMs: { share: 0.1, least: 150, grows: false },
@@ -30,14 +31,14 @@ export type PlottedId = keyof typeof PLOTTED;
 
 export const PLOTTED_IDS = Object.keys(PLOTTED) as readonly PlottedId[];
 
-/** The figures above and below the slider. */
+/** The two metrics that a trade-off chart plots, above and below its slider. */
 export type FigurePair = readonly [PlottedId, PlottedId];
 
 export type PointFigures = Readonly<Record<PlottedId, number | null>>;
 
 export type PointLine = 'own' | 'baseline' | 'hlc';
 
-/** The first that applies (docs/guides/trade-offs.md#bad-points). */
+/** The status of a point of a trade-off chart: the first of these that applies (docs/guides/trade-offs.md#bad-points). */
 export type PointStatus = 'broken' | 'unjudged' | 'unfinished' | 'degraded' | 'ok';
 
 export type PointReason = OutcomeStatement | WaitStatement | PointNote;
@@ -46,7 +47,7 @@ export interface PointResult {
   readonly status: PointStatus;
   readonly why: readonly PointReason[];
   readonly figures: PointFigures;
-  /** Null if the run did not get to its end. */
+  /** The run's fingerprint; null if the run did not reach its end. */
   readonly fingerprint: string | null;
 }
 
@@ -78,7 +79,7 @@ export function isLowerBound(id: PlottedId, status: PointStatus): boolean {
   return status === 'unfinished' && PLOTTED[id].grows;
 }
 
-/** The figures that say how long an unfinished point has waited, other than those that are `shown` anyway. */
+/** Returns the metrics that show how long an unfinished point has waited, except those that are `shown` anyway. */
 export function hiddenBounds({ status, figures }: Omit<PointResult, 'why'>, shown: FigurePair): PlottedId[] {
   return (['worstLagMs', 'withoutServiceMs', 'othersAgeMs'] as const).filter(
     (id) => isLowerBound(id, status) && (figures[id] ?? 0) > 0 && !shown.includes(id),
@@ -91,12 +92,15 @@ interface FigureRange {
   readonly most: number;
 }
 
-/** Why a line shows no effect. The range is that of the figure that moves most: of the two shown if `undecided`, else of all. */
+/**
+ * Why a trade-off curve shows no effect. The range is that of the metric that changes most: among the two shown if `undecided`, otherwise
+ * among all.
+ */
 export type Flatness =
   | { readonly is: 'unmeasured' | 'identical' }
   | (FigureRange & { readonly is: 'otherFigure' | 'undecided' });
 
-/** Null if a run is not fine, or one of the `shown` figures moves beyond chance. */
+/** Returns why a trade-off curve is flat; null if a run is not `ok`, or one of the `shown` metrics changes beyond chance. */
 export function flatnessOf(line: readonly Omit<PointResult, 'why'>[], shown: FigurePair): Flatness | null {
   const ranges = PLOTTED_IDS.flatMap((id) => {
     const values = line.flatMap(({ figures }) => figures[id] ?? []);

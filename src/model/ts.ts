@@ -6,7 +6,7 @@ import { assert } from '../base/assert.ts';
  */
 export type Ts = number & { readonly brand: 'Ts' };
 
-/** Logical values per physical millisecond tick: 2^18. */
+/** The number of logical values per physical millisecond: 2^18. */
 export const LOGICAL_PER_TICK = 262_144;
 
 /** Smaller than every timestamp ever granted; "nothing yet". */
@@ -20,7 +20,7 @@ export function composeTs(ms: number, logical: number): Ts {
   return ts as Ts;
 }
 
-/** Milliseconds of PD's clock. */
+/** Returns the physical part of a timestamp, in milliseconds of PD's clock. */
 export function physicalMs(ts: Ts): number {
   return Math.floor(ts / LOGICAL_PER_TICK);
 }
@@ -37,12 +37,12 @@ export function maxTs(a: Ts, b: Ts): Ts {
   return a > b ? a : b;
 }
 
-/** Whether what was taken at `startTs` for `ttlMs` is over at `nowTs`, both PD's time. */
+/** True if a TTL of `ttlMs` that began at `startTs` has expired at `nowTs`. Both timestamps are PD's. */
 export function isExpired(startTs: Ts, ttlMs: number, nowTs: Ts): boolean {
   return physicalMs(startTs) + ttlMs < physicalMs(nowTs);
 }
 
-/** `12 480 ms · 7`: how the engine and the command line write a timestamp. */
+/** Formats a timestamp as the engine and the command line write it: `12 480 ms · 7`. */
 export function formatTs(ts: Ts): string {
   if (ts === TS_ZERO) return '—';
   if (ts === TS_MAX) return '∞';
@@ -50,7 +50,7 @@ export function formatTs(ts: Ts): string {
   return `${ms} ms · ${logicalOf(ts)}`;
 }
 
-/** A text with its timestamps as the page writes them, `12 480 · 7`, because the stage has no room for the unit. */
+/** Shortens the timestamps in a text to the page's form, `12 480 · 7`, because the stage has no room for the unit. */
 export function withShortTs(text: string): string {
   return text.replaceAll(/\b(\d{1,3}(?: \d{3})*) ms(?= · \d)/g, (_, ms: string) =>
     ms.replaceAll(' ', '\u2009'),

@@ -4,44 +4,50 @@ import type { Ts } from './ts.ts';
 import type { CommitProtocol, TxnMode } from './txn.ts';
 import type { Failure, Purpose } from './words/clients.ts';
 
-/** What the trace tells of one upstream transaction, from its start ts to the sink. */
+/** The timeline of one upstream transaction, from its start ts to the sink, as read from the trace. */
 export interface TxnLife {
-  /** Null for one of a workload. */
+  /** The name of a named transaction; null for a workload's transaction. */
   readonly name: string | null;
-  /** TS_ZERO until PD has answered. */
+  /** The transaction's start ts; TS_ZERO until PD has answered. */
   readonly startTs: Ts;
   readonly commitTs: Ts | null;
   readonly says: Purpose | null;
   readonly mode: TxnMode;
   readonly from: SimTime;
-  /** The steps that have ended. Each begins where the one before it ends. */
+  /** The transaction's finished steps. Each begins when the previous one ends. */
   readonly steps: readonly TxnStep[];
-  /** Those of a named transaction after its BEGIN. */
+  /** The statements of a named transaction after its BEGIN. */
   readonly statements: readonly { readonly at: SimTime; readonly is: 'update' | 'commit' | 'rollback' }[];
-  /** How many rows it has locked or written. */
+  /** The number of rows that the transaction has locked or written. */
   readonly rows: number;
   readonly firstLockAt: SimTime | null;
   readonly waits: readonly TxnWait[];
   readonly heartbeats: readonly SimTime[];
-  /** Its locks that were only in a leader's memory, and went with it. */
+  /** The transaction's locks that were only in a leader's memory, and were lost with that leader. */
   readonly lost: readonly LostLock[];
-  /** From its first prewrite to the commit or rollback of its last, as the leaders proposed them. */
+  /** The period from the transaction's first prewrite to the commit or rollback of its last prewritten key, as the leaders proposed them. */
   readonly hold: { readonly from: SimTime; readonly to: SimTime | null } | null;
   readonly end: TxnEnd | null;
-  /** When the resolved ts of every span had passed its commit ts. */
+  /** When the resolved ts of every span had passed the transaction's commit ts. */
   readonly passedAt: SimTime | null;
   readonly copies: readonly TxnCopy[];
-  /** How far each row has come in a run with one changefeed. Empty for a transaction of many rows. */
+  /** How far each of the transaction's rows has been replicated, in a run with one changefeed. Empty for a transaction of many rows. */
   readonly changes: readonly TxnChange[];
 }
 
-/** Its store has sent the capture nothing, the prewrite, or the commit; or the target has it. */
+/**
+ * How far one row of a transaction has been replicated: its store has sent the capture nothing, the prewrite, or the commit; or the target
+ * has it.
+ */
 export interface TxnChange {
   readonly key: string;
   readonly reached: 'store' | 'prewrite' | 'commit' | 'target';
 }
 
-/** `earlier` stands for the attempts that failed before this one, and `abandoned` for the time without a client. */
+/**
+ * The kinds of steps in a transaction's timeline. `earlier` covers the attempts that failed before this one, and `abandoned` the time
+ * without a client.
+ */
 export type TxnStepKind =
   | 'earlier'
   | 'start-ts'
@@ -68,7 +74,7 @@ export interface TxnWait {
   readonly holderTs: Ts;
   readonly from: SimTime;
   readonly to: SimTime | null;
-  /** When the detector found that this wait closes a cycle. */
+  /** When the deadlock detector found that this wait closes a cycle. */
   readonly deadlockAt: SimTime | null;
 }
 
@@ -81,22 +87,22 @@ export interface LostLock {
 
 export type TxnEnd = { readonly at: SimTime } & (
   | { readonly is: 'committed'; readonly protocol: CommitProtocol | null }
-  /** `error` is null where somebody else rolled it back, or its client died first. */
+  /** The transaction was aborted. `error` is null if another client rolled it back, or its own client died first. */
   | { readonly is: 'aborted'; readonly error: Failure | null }
   | { readonly is: 'unknown' }
 );
 
-/** What one changefeed has written of it. */
+/** What one changefeed has written of a transaction. */
 export interface TxnCopy {
   readonly changefeed: ChangefeedId;
-  /** An SQL database, and its transactions that carried the rows. Null and empty for other targets. */
+  /** The target SQL database, and its transactions that carried the rows. Null and empty for other targets. */
   readonly database: ProcessId | null;
   readonly pieces: readonly { readonly at: SimTime; readonly rows: number }[];
-  /** When the target had all rows. */
+  /** When the target had all rows of the transaction. */
   readonly doneAt: SimTime | null;
 }
 
-/** `id` is what follows `txn:` in a reference: a name or a start ts. */
+/** True if `id` identifies this transaction. `id` is what follows `txn:` in a reference: a name or a start ts. */
 export function isTxn({ name, startTs }: Pick<TxnLife, 'name' | 'startTs'>, id: string | null): boolean {
   return id !== null && (name === id || String(startTs) === id);
 }

@@ -6,7 +6,7 @@ import type { Ts } from './ts.ts';
 import { isTxn } from './txn-life.ts';
 import type { TxnChange, TxnCopy, TxnEnd, TxnLife, TxnStep, TxnStepKind } from './txn-life.ts';
 
-/** A run with transactions keeps these from its beginning on. */
+/** The trace events from which transaction timelines are built. A run with transactions keeps them from its start. */
 export const LIFE_KINDS: readonly TraceKind[] = [
   'txn.statement',
   'txn.begun',
@@ -34,7 +34,7 @@ export const LIFE_KINDS: readonly TraceKind[] = [
   'sql.committed',
 ];
 
-/** The search of the trace that `TxnLives` reads. A transaction of 1,000 rows has about 7,000 of these records. */
+/** The trace query whose records `TxnLives` reads. A transaction of 1,000 rows has about 7,000 of them. */
 export const LIVES_FILTER = {
   limit: Infinity,
   kinds: LIFE_KINDS,
@@ -46,20 +46,20 @@ export const LIVES_FILTER = {
 const NAMED_MAX = 8;
 const HOLDERS_MAX = 8;
 const CHANGES_MAX = 4;
-/** Shorter holds are those of every healthy commit. */
+/** A transaction that holds the resolved ts back for at least this long counts as slow. Every healthy commit holds it for less. */
 export const LONG_HOLD_US = 300_000;
 
-/** A chart shows no older dots. */
+/** The number of recent transactions that are kept. The chart shows no older ones. */
 const DRAFTS_MAX = 5_000;
 
-/** Reads the lives of transactions from the trace. While a run goes forward, each record is read once. */
+/** Builds the timelines of transactions from the trace. While a run moves forward, each record is read only once. */
 export class TxnLives {
   private reader = new Reader();
   private last: TraceRecord | undefined;
 
   /**
-   * The newest named transactions, those that held the resolved ts for long, and the one called `followed`; oldest first. `records` are
-   * those of `LIVES_FILTER` up to `now`.
+   * Returns the newest named transactions, those that held the resolved ts back for long, and the one whose id is `followed`; oldest first.
+   * `records` are those of `LIVES_FILTER` up to `now`.
    */
   upTo(now: SimTime, records: readonly TraceRecord[], followed: string | null): TxnLife[] {
     const read = this.last === undefined ? -1 : records.lastIndexOf(this.last);
@@ -80,7 +80,7 @@ export class TxnLives {
       .filter((draft) => wanted.has(draft))
       .map((draft) => {
         const { life } = draft;
-        // Once the records no longer reach back to its commit, what was found before stands.
+        // Once the records no longer reach back to the transaction's commit, the earlier result is kept.
         if ((records[0]?.at ?? 0) <= (life.end?.at ?? 0)) Object.assign(life, deliveryOf(draft, records));
         if ((records[0]?.at ?? 0) <= life.from) life.changes = changesOf(draft, records);
         return { ...life, rows: draft.keys.size };
@@ -93,7 +93,7 @@ interface Draft {
   readonly client: ProcessId;
   readonly keys: Set<string>;
   readonly prewritten: Set<string>;
-  /** `region` is null once a split may have moved the lock. */
+  /** The transaction's in-memory locks, by key. `region` is null once a split may have moved the lock. */
   readonly inMemory: Map<string, { readonly store: StoreId; region: RegionId | null }>;
   hasSentPrewrites: boolean;
 }
@@ -130,7 +130,7 @@ class Reader {
     }
   }
 
-  /** Transactions that are still open stay too. */
+  /** Discards all transactions except those in `kept` and those that are still open. */
   keepOnly(kept: ReadonlySet<Draft>): void {
     const stays = (draft: Draft) => kept.has(draft) || this.open.has(draft);
     this.drafts = this.drafts.filter(stays);
@@ -165,7 +165,7 @@ class Reader {
 
   private onBegun(at: SimTime, event: EventOf<'txn.begun'>): void {
     const { client, request, startTs, says, mode = 'optimistic' } = event;
-    // Captures and readers run transactions too.
+    // Skips the transactions of captures and readers.
     if (!client.startsWith('client-')) return;
     const before = this.byRequest.get(request);
     const draft = before?.life.startTs === TS_ZERO ? before : this.add(at, client, request, null);
@@ -236,7 +236,7 @@ function failedStepOf({ life, hasSentPrewrites }: Draft): TxnStepKind {
   return hasSentPrewrites || life.mode === 'optimistic' ? 'prewrite' : 'lock';
 }
 
-/** A workload's request for its start ts leaves no record, but its latency tells when it was sent. */
+/** Adds the first step of a workload's transaction. Its request for a start ts leaves no record, but its latency shows when that was sent. */
 function addFirstTrip({ life }: Draft, askedAt: SimTime): void {
   if (life.name !== null || askedAt >= life.from) return;
   const [first, ...rest] = life.steps;
@@ -280,7 +280,7 @@ function atStore(draft: Draft, at: SimTime, event: TraceEvent): void {
   if (event.kind === 'txn.rollback-proposed') resolve(draft, event.key, { is: 'aborted', at, error: null });
 }
 
-/** A lock goes. If the client never learnt the result, this is the result. */
+/** Records that a lock was committed or rolled back. If the client never learned the transaction's result, `end` becomes the result. */
 function resolve(draft: Draft, key: string, end: TxnEnd): void {
   const { life, prewritten } = draft;
   if (prewritten.delete(key) && prewritten.size === 0 && life.hold !== null)
@@ -353,7 +353,7 @@ function deliveryOf(
       );
   }
   const passed = [...spans.values()].filter((at) => at !== null);
-  // A span that has been divided reports no more, but a row at the sink proves that the tide has passed.
+  // A span that has been split reports no more, but a row at the sink proves that the resolved ts has passed the commit.
   const hasPassed = passed.length > 0 && (passed.length === spans.size || copies.size > 0);
   return {
     passedAt: hasPassed ? Math.max(...passed) : null,
@@ -373,7 +373,7 @@ function changesOf(
   if (keys.size > CHANGES_MAX) return [];
   const reached = new Map<string, TxnChange['reached']>([...keys].map((key) => [key, 'store']));
   const reach = (key: string, isOwn: boolean, place: TxnChange['reached']) => {
-    // A new subscription sends rows again that the target has.
+    // A new subscription resends rows that the target already has, which must not move them back.
     if (isOwn && reached.has(key) && reached.get(key) !== 'target') reached.set(key, place);
   };
   for (const { at, event } of records) {

@@ -22,17 +22,17 @@ const ABORT_REASONS: ReadonlyMap<string, AbortReason> = new Map([
   ['PessimisticLockNotFound', 'lockLost'],
 ]);
 
-/** Null for a rollback that the application asked for. */
+/** Classifies the error that aborted a transaction; null for a rollback that the application requested. */
 export function abortReasonOf(error: Failure): AbortReason | null {
   if (error[0] === 'failure.rolled-back') return null;
   return (error[0] === 'failure.error' ? ABORT_REASONS.get(error[1]) : undefined) ?? 'other';
 }
 
-/** Counts the attempts of workloads and named transactions that wrote something, or tried to. */
+/** Transaction statistics. They count each attempt, of a workload or a named transaction, that wrote something or tried to. */
 export interface TransactionsReport {
   readonly committed: Readonly<Record<CommitProtocol, number>>;
   readonly aborted: Readonly<Record<AbortReason, number>>;
-  /** From the first wait for a pessimistic lock until it was granted or given up; null without a wait that has ended. */
+  /** The time from the first wait for a pessimistic lock until it was granted or given up; null if no wait has ended. */
   readonly lockWait: Quantiles | null;
   readonly named: readonly NamedTxnReport[];
 }
@@ -41,32 +41,32 @@ export interface NamedTxnReport {
   readonly id: string;
   readonly state: 'open' | 'committed' | 'aborted' | 'unknown';
   readonly protocol: CommitProtocol | null;
-  /** Null also after `txnRollback`. */
+  /** Why the transaction aborted; null if it did not, and after `txnRollback`. */
   readonly error: AbortReason | null;
-  /** Null until PD has given it one. */
+  /** The transaction's start ts; null until PD has granted it. */
   readonly startTs: Ts | null;
   readonly commitTs: Ts | null;
   readonly endedAtMs: number | null;
-  /** How long it held the resolved ts: from its first prewritten lock until its last one was gone, or until now. */
+  /** How long the transaction held the resolved ts back: from its first prewritten lock until its last one was gone, or until now. */
   readonly heldMs: number;
 }
 
-/** A transaction as its client has it. */
+/** An open transaction, as its client sees it. */
 export interface OpenTxn {
   readonly client: ProcessId;
   readonly request: number;
-  /** Null for one of a workload. */
+  /** The name of a named transaction; null for a workload's transaction. */
   readonly name: string | null;
   readonly startTs: Ts;
   readonly since: SimTime;
   readonly says: Purpose;
   readonly mode: TxnMode;
   readonly phase: TxnPhase;
-  /** How many keys it has locked or asked to, and from its commit on how many it writes. */
+  /** The number of keys that the transaction has locked or asked to lock; from its commit on, the number that it writes. */
   readonly keys: number;
 }
 
-/** `systems/tikv-client/txn/work.ts` shows how they follow each other. */
+/** The phases of a transaction in its client. `systems/tikv-client/txn/work.ts` shows how they follow each other. */
 export type TxnPhase =
   | 'start-ts'
   | 'idle'
@@ -87,13 +87,13 @@ export interface LockRow {
   readonly store: StoreId;
   readonly region: RegionId;
   readonly startTs: Ts;
-  /** The first two are pessimistic: only in this leader's memory, or applied from the log. */
+  /** The kind of lock. `memory` and `logged` are pessimistic locks: only in this leader's memory, or applied from the Raft log. */
   readonly kind: 'memory' | 'logged' | 'prewritten';
-  /** User keys. */
+  /** The first and the last locked key, as user keys. */
   readonly firstKey: string;
   readonly lastKey: string;
   readonly count: number;
-  /** The transaction's primary, wherever that is. */
+  /** The transaction's primary key, which may be in another Region. */
   readonly primary: string;
 }
 
@@ -103,7 +103,7 @@ export interface LockWaitRow {
   readonly holderTs: Ts;
 }
 
-/** The transactions of the upstream cluster at one moment. A lock whose transaction is not `open` has lost its client. */
+/** The transactions of the upstream cluster at one moment. A lock whose transaction is not in `open` has lost its client. */
 export interface TransactionsRow {
   readonly open: readonly OpenTxn[];
   readonly locks: readonly LockRow[];

@@ -1,6 +1,6 @@
 import type { Failure } from './words/clients.ts';
 
-/** Whether an attempt that ended so may have been carried out, or may still be. */
+/** True if an attempt that ended with this failure may have been carried out, or may still be. */
 export function isUndetermined([id]: Failure): boolean {
   return id === 'failure.timed-out' || id === 'failure.connection-lost' || id === 'failure.undetermined';
 }

@@ -4,19 +4,19 @@ import type { SimTime } from './time.ts';
 import type { CaveatStatement } from './words/caveats.ts';
 
 /**
- * A verdict tells three things apart. A violation is a promise that the protocol broke, and only that fails a run. The other two
- * are caveats: damage that the user chose, and what was not judged.
+ * A warning in a run's verdict: damage that the user chose, or something that was not judged. Unlike a violation, which is a guarantee that
+ * the protocol broke, a caveat does not fail the run.
  */
 export interface Caveat {
-  /** Unique in a run. It stays the same while the size changes. */
+  /** The caveat's id, unique in a run. It stays the same while `size` changes. */
   readonly id: string;
   readonly kind: 'damage' | 'not-judged';
-  /** The check that it concerns, if there is one. */
+  /** The check that the caveat concerns, if there is one. */
   readonly check: string | null;
-  /** The action that did the damage. Null where the scenario's settings did it, and for what was not judged. */
+  /** The command that did the damage. Null if the scenario's settings did it, and for what was not judged. */
   readonly cause: Cause | null;
   readonly size: number;
-  /** `findings`: how often the check would have been violated. */
+  /** The unit of `size`. `findings` counts how often the check would have been violated. */
   readonly unit:
     | 'keys'
     | 'rows'
@@ -27,16 +27,18 @@ export interface Caveat {
     | 'findings'
     | 'commands'
     | 'runs';
-  /** The first {@link KEYS_NAMED_MAX} keys that it concerns, in key order. */
+  /** The first {@link KEYS_NAMED_MAX} affected keys, in key order. */
   readonly keys: readonly string[];
   readonly says: CaveatStatement;
-  /** Of what was not judged; absent means `check`. */
+  /** Why something was not judged; absent means `check`. */
   readonly why?: WhyNotJudged;
-  /** It is about the work that this changefeed has under way, and so counts only if the run ends with the changefeed stuck. */
+  /** The changefeed whose pending work this caveat is about. The caveat counts only if the run ends with that changefeed stuck. */
   readonly unfinishedBy?: ChangefeedId;
 }
 
 /**
+ * The reasons for which part of a run was not judged.
+ *
  * - `memory`: the memory budget stopped the run.
  * - `script`: the run stopped before a command that was due within its length.
  * - `recovery`: a recovery, switchover, restore or rehearsal did not end.
@@ -47,33 +49,33 @@ export interface Caveat {
 export const WHY_NOT_JUDGED = ['memory', 'script', 'recovery', 'idle', 'rest', 'check'] as const;
 export type WhyNotJudged = (typeof WHY_NOT_JUDGED)[number];
 
-/** Damage to acknowledged writes themselves, not to their copies in a target. */
+/** True if the damage is to acknowledged writes themselves, not to their copies in a target. */
 export function isLostUpstream([id]: CaveatStatement): boolean {
   return id === 'damage.disaster' || id === 'damage.unrecovered' || id === 'damage.writes-lost';
 }
 
-/** A command that was carried out. */
+/** The command that caused some damage. */
 export interface Cause {
   readonly at: SimTime;
-  /** Its place among the commands of the document. */
+  /** The command's index in the document. */
   readonly command: number;
   readonly says: ActionStatement;
 }
 
 export const KEYS_NAMED_MAX = 100;
 
-/** For {@link Caveat.keys}. */
+/** Returns the first keys in key order, as many as {@link Caveat.keys} holds. */
 export function keysNamed(keys: Iterable<string>): readonly string[] {
   return [...keys].sort().slice(0, KEYS_NAMED_MAX);
 }
 
-/** The first few of `count` keys, for a sentence. */
+/** Formats the first few of `count` keys for a sentence. */
 export function someKeys(named: readonly string[], count: number): string {
   const shown = named.slice(0, 5);
   return (count > shown.length ? [...shown, '…'] : shown).join(', ');
 }
 
-/** Whether this damage is what a disaster has cost. */
+/** True if this damage is the data loss of a disaster. */
 export function isOfDisaster([id]: CaveatStatement): boolean {
   return id === 'damage.disaster' || id === 'damage.unrecovered';
 }

@@ -3,64 +3,71 @@ import type { SimTime } from './time.ts';
 
 /** What the cluster waits for: timers that run out, and majorities that are being counted. A healthy cluster has neither in its frame. */
 
-/** A shorter wait is part of a healthy run. */
+/** The shortest wait that a frame reports. Shorter waits are part of a healthy run. */
 export const LONG_WAIT_US = 100_000;
 
 /**
- * `lease`: a leader may answer reads alone. `vote-ban`: a restarted store gives no vote. `session`: the etcd lease of a capture or of
- * PD's leader. `lock`: the TTL of a transaction's lock. `store-down`: PD waits for a silent store before it replaces its replicas.
+ * The kinds of timers that a frame shows. `lease`: a leader may answer reads alone. `vote-ban`: a restarted store does not vote. `session`:
+ * the etcd lease of a capture or of PD's leader. `lock`: the TTL of a transaction's lock. `store-down`: PD waits for a silent store before
+ * it replaces its replicas.
  */
 export type TimerKind = 'election' | 'lease' | 'vote-ban' | 'session' | 'lock' | 'store-down';
 
-/** A timer that has missed a renewal, a ban while it lasts, or the TTL of a lock that somebody waits for. */
+/** A running timer worth showing: one that has missed a renewal, a vote ban, or the TTL of a lock that somebody waits for. */
 export interface TimerRow {
   readonly what: TimerKind;
-  /** The process by whose clock it runs. A session has two rows: that of its holder, and that of etcd. A lock runs by PD's clock, and belongs to its leader's store. */
+  /**
+   * The process by whose clock the timer runs. A session has two rows: its holder's and etcd's. A lock's TTL runs by PD's clock, but is
+   * listed under its leader's store.
+   */
   readonly owner: ProcessId;
   /** The holder of a session, the key of a lock, or the silent store's process; otherwise ''. */
   readonly of: string;
-  /** 0 for a session or a store. */
+  /** The timer's Region; 0 for a session or a store. */
   readonly region: RegionId;
   readonly leftUs: number;
-  /** The longest that a timer of this kind runs, so that its bars share a scale. */
+  /** The longest that a timer of this kind runs, so that all its progress bars share a scale. */
   readonly fullUs: number;
 }
 
-/** `commit` counts disks, and `rollback` the replicas that ask to roll a merge back. */
+/** The kinds of quorum rounds. `commit` counts the replicas that have an entry on disk, and `rollback` those that ask to roll a merge back. */
 export type RoundKind = 'pre-vote' | 'vote' | 'commit' | 'read' | 'check-leader' | 'rollback';
 
-/** `voted` and `hears-leader` name another store in `Answer.other`. `log` has the last index of the voter there. */
+/** Why a voter refused. For `voted` and `hears-leader`, `Answer.other` is the other store; for `log`, it is the voter's last index. */
 export type Refusal = 'log' | 'voted' | 'hears-leader' | 'vote-ban' | 'term' | 'epoch' | 'no-replica';
 
 export interface Answer {
   readonly store: StoreId;
-  /** When the voter decided. For a yes outside an election: when the round began. */
+  /** When the voter decided. For a yes outside an election, when the round began. */
   readonly at: SimTime;
-  /** Null for a yes. */
+  /** Why the voter refused; null for a yes. */
   readonly refusal: Refusal | null;
-  /** A store, an index or a term, by the refusal; otherwise 0. */
+  /** A store, an index or a term, depending on the refusal; otherwise 0. */
   readonly other: number;
-  /** The asker has it. Until then it waits for the voter's disk or is on its way, and some refusals are never sent. */
+  /**
+   * True once the asker has received the answer. Until then it waits for the voter's disk or is in flight, and some refusals are never
+   * sent.
+   */
   readonly isCounted: boolean;
 }
 
 /**
- * One count of a Region's voters. An election is listed from its first request until a second after its end, unless the cluster starts
- * with it. Any other round is listed once it has lacked its majority for 100 ms.
+ * One quorum round among a Region's voters. An election is listed from its first request until a second after its end, unless the cluster
+ * starts with it. Any other round is listed once it has lacked its majority for 100 ms.
  */
 export interface RoundRow {
   readonly what: RoundKind;
   readonly region: RegionId;
   readonly asker: StoreId;
-  /** Of a pre-vote: the term that it would begin. Of a `commit`: that of its entry. */
+  /** The round's term. For a pre-vote, the term that it would begin; for a `commit`, the term of its entry. */
   readonly term: number;
   /** The entry that a `commit` is about; otherwise 0. */
   readonly index: number;
   readonly since: SimTime;
-  /** Null while it is open. */
+  /** When the round ended and whether it was won; null while it is open. */
   readonly ended: { readonly at: SimTime; readonly isWon: boolean } | null;
-  /** Two lists in a joint configuration, the old one first: each needs its majority. */
+  /** The stores that vote. A joint configuration has two lists, the old one first, and each needs its own majority. */
   readonly voters: readonly (readonly StoreId[])[];
-  /** A voter that is not listed has not answered. */
+  /** The voters' answers. A voter that is not listed has not answered. */
   readonly answers: readonly Answer[];
 }

@@ -6,7 +6,7 @@ import type { SimTime } from './time.ts';
 import type { TxnPhase } from './txn.ts';
 import type { Failure } from './words/clients.ts';
 
-/** The statements and attempts of a transaction share one request number, so the start is part of a write's name. */
+/** Identifies a write. It includes the start time, because the statements and attempts of a transaction share one request number. */
 export type WriteId = Pick<WriteRow, 'request' | 'at'>;
 
 /**
@@ -25,53 +25,53 @@ export interface Bar extends Stretch {
   readonly is: WaitKind;
 }
 
-/** What stood in a write's way, and for about how long. */
+/** A cause that blocked a write, and for about how long. */
 export interface Obstacle extends Pick<Cause, 'says' | 'chain'> {
   readonly us: number;
 }
 
-/** One step of a write, with all its repeats. A failed attempt includes the backoff after it. */
+/** One step in a write's latency breakdown, with all its repeats. A failed attempt includes the backoff after it. */
 export interface WaterfallRow {
-  /** Null in a raw write. */
+  /** The transaction phase of this step; null for a raw write. */
   readonly phase: TxnPhase | null;
   readonly error: Failure | null;
   readonly count: number;
   readonly stores: readonly ProcessId[];
   readonly bars: readonly Bar[];
-  /** The one that lasted longest. */
+  /** The cause that blocked this step longest. */
   readonly obstacle: Obstacle | null;
 }
 
-/** Where a write's time went. The bars of all rows cover `at` to `to`, without a gap or an overlap. */
+/** A breakdown of one write's latency. The bars of all rows cover `at` to `to`, without a gap or an overlap. */
 export interface Waterfall extends Pick<WriteRow, 'request' | 'at' | 'op' | 'key' | 'retries'> {
   readonly to: SimTime;
-  /** Null while it still waits at `to`. */
+  /** How the write ended; null if it is still pending at `to`. */
   readonly ending: WriteEnding | null;
-  /** What the application was told, if that was an error. */
+  /** The error that the application received, if any. */
   readonly error: Failure | null;
   readonly rows: readonly WaterfallRow[];
   readonly obstacle: Obstacle | null;
 }
 
-/** The lag of a changefeed or view, by its id in the outcome, at one moment. */
+/** Identifies a lag to explain: a changefeed or view, by its id in the outcome, and a time. */
 export interface LagId {
   readonly id: string;
   readonly at: SimTime;
 }
 
 export interface LagRow {
-  /** Null for the usual lag. */
+  /** The cause of this part of the lag; null for the normal lag. */
   readonly cause: Pick<Cause, 'says' | 'chain'> | null;
-  /** As of a `CostCause`. */
+  /** True if something was broken or stopped, as in `CostCause`. */
   readonly isFailure: boolean;
   readonly bars: readonly Stretch[];
 }
 
-/** Why a lag is what it is. The bars of all rows cover the `us` before `at`, without a gap or an overlap. */
+/** A breakdown of a lag by cause. The bars of all rows cover the `us` before `at`, without a gap or an overlap. */
 export interface LagWaterfall extends LagId {
   readonly of: 'changefeed' | 'view';
   readonly us: number;
-  /** The usual lag first, then each cause as it came. */
+  /** The parts of the lag: the normal lag first, then each cause in order of appearance. */
   readonly rows: readonly LagRow[];
 }
 

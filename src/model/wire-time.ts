@@ -1,17 +1,17 @@
 import { LOGICAL_PER_TICK, logicalOf, physicalMs, TS_ZERO } from './ts.ts';
 import type { Ts } from './ts.ts';
 
-/** 2026-01-01T00:00:00Z: simulated clocks begin near 0, and a file of 1970 would be taken for a mistake. */
+/** The UNIX time of simulated time 0, 2026-01-01T00:00:00Z. Simulated clocks begin near 0, and a file dated 1970 would look like a mistake. */
 const EPOCH_MS = 1_767_225_600_000;
 const MILLION = 1_000_000;
 const DAY_MS = 86_400_000;
 
-/** Milliseconds of a simulated clock as UNIX time. */
+/** Converts milliseconds of a simulated clock to UNIX time. */
 export function wireMs(ms: number): number {
   return EPOCH_MS + ms;
 }
 
-/** The digits of a timestamp of PD as others know it. It is beyond the safe integers, so it is put together from two halves. */
+/** Formats a timestamp as a real TSO in decimal digits. That exceeds the safe integers, so it is computed in two halves. */
 export function wireTs(ts: Ts): string {
   const ms = wireMs(physicalMs(ts));
   const low = (ms % MILLION) * LOGICAL_PER_TICK + logicalOf(ts);
@@ -19,7 +19,7 @@ export function wireTs(ts: Ts): string {
   return `${high}${String(low % MILLION).padStart(6, '0')}`;
 }
 
-/** The digits that {@link wireTs} writes. They stay text, because a number cannot hold them. */
+/** A TSO in decimal digits, as {@link wireTs} writes it. It stays text, because a number cannot hold it. */
 export type WireTs = `${number}`;
 
 /** The largest timestamp that an action may name: 44 days into a run. */
@@ -34,7 +34,7 @@ export function tsOfWire(digits: string): Ts | null {
   return ts >= 0 && ts <= TS_NAMED_MAX ? (ts as Ts) : null;
 }
 
-/** `2026-01-01`: the day of a moment of a simulated clock. */
+/** Returns the calendar day of a simulated clock's time, such as `2026-01-01`. */
 export function wireDay(ms: number): string {
   let year = 2026;
   let left = Math.floor(ms / DAY_MS);

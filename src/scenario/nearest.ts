@@ -18,12 +18,12 @@ export function nearest(word: string, candidates: readonly string[], limit = 3):
 
 /** `(did you mean a, b?)` with a leading space, or the empty string when nothing is near. */
 export function didYouMean(word: string, candidates: readonly string[]): string {
-  // A name that is right in another place is no suggestion for itself.
+  // A name that is valid in another place is not suggested as its own correction.
   const near = candidates.includes(word) ? [] : nearest(word, candidates);
   return near.length === 0 ? '' : ` (did you mean ${near.join(' or ')}?)`;
 }
 
-/** Letters in another order are the commonest slip of all. */
+/** True if two words have the same letters in any order, which is the commonest typo. */
 function sameLetters(a: string, b: string): boolean {
   return a.length === b.length && sortedLetters(a) === sortedLetters(b);
 }
@@ -32,7 +32,7 @@ function sortedLetters(word: string): string {
   return word.split('').sort().join('');
 }
 
-/** Insertions, deletions and replacements that turn `a` into `b`. */
+/** Returns the number of insertions, deletions and replacements that turn `a` into `b`. */
 function editDistance(a: string, b: string): number {
   let previous = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {

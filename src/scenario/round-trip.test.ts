@@ -113,7 +113,7 @@ const workload = fc.oneof(
   }),
 );
 
-/** Documents that are valid by construction, near to and far from the defaults. */
+/** Generates documents that are valid by construction, both near to and far from the defaults. */
 const document: fc.Arbitrary<ScenarioDoc> = fc.record({
   v: fc.constant(1 as const),
   id: fc.oneof(name, fc.constantFrom(...libraryList().map((entry) => entry.id))),

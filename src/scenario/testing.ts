@@ -9,9 +9,9 @@ import { libraryDoc } from './library/index.ts';
 import { LIMITS } from './document/limits.ts';
 import { toSparse } from './document/sparse.ts';
 
-/** Links as they arrive from chat programs, from people who try things, and from people who mean harm. */
+/** A corrupted link for tests, such as chat programs, curious users or attackers produce. */
 export interface BadLink {
-  /** What was done to it, for the message of a failing test. */
+  /** How the link was corrupted, for the message of a failing test. */
   readonly kind: string;
   readonly link: string;
 }
@@ -35,13 +35,13 @@ const STRANGE = [
   '\u{1f30a}',
 ];
 
-/** A link whose contents are any JSON text, packed and signed as {@link encodeLink} does it. */
+/** Returns a link with arbitrary JSON text as its payload, compressed and checksummed as {@link encodeLink} does it. */
 export async function packed(json: string): Promise<string> {
   const bytes = await deflateAscii(`{"sum":"${checksum(json)}",${json.slice(1)}`);
   return `${RUN}${bytes.ok ? encodeBase64Url(bytes.value) : ''}`;
 }
 
-/** Whole links of runs that differ much: a story, clicks in a story, a document of its own. */
+/** Returns valid links of very different runs: a story, a story with clicks, and a custom document. */
 export async function wholeLinks(): Promise<readonly string[]> {
   const scenario = must(libraryDoc('first-light'), 'first-light');
   const clicked: ScenarioDoc = {
@@ -60,7 +60,7 @@ export async function wholeLinks(): Promise<readonly string[]> {
   return links.map((link) => (link.ok ? link.value : link.error));
 }
 
-/** The same `count` links for the same stream: every kind of damage, in turn. */
+/** Returns `count` corrupted links, cycling through every kind of corruption. The same random stream gives the same links. */
 export async function badLinks(rng: Rng, count: number): Promise<readonly BadLink[]> {
   const whole = await wholeLinks();
   const bombs = await bombLinks();
@@ -80,7 +80,7 @@ export async function badLinks(rng: Rng, count: number): Promise<readonly BadLin
     ['a signed document of nonsense', () => packed(JSON.stringify({ doc: nonsense(rng, json) }))],
     ['longer than links are read', (link) => link + noise(rng, LIMITS.linkChars)],
   ];
-  // A few are enough: each costs what a hundred others do.
+  // A few decompression bombs are enough, since each costs as much as a hundred other links.
   const made: BadLink[] = bombs.map((link) => ({ kind: 'a bomb', link }));
   for (let i = made.length; i < count; i++) {
     const [kind, damage] = must(kinds[i % kinds.length], 'a kind of damage');
@@ -89,7 +89,7 @@ export async function badLinks(rng: Rng, count: number): Promise<readonly BadLin
   return made;
 }
 
-/** Little text that asks for much: megabytes of one letter, a thousandfold list, brackets without an end. */
+/** Returns short links that expand hugely: megabytes of one letter, very long lists, and very deep nesting. */
 async function bombLinks(): Promise<readonly string[]> {
   const list = (length: number, one: string) => `[${Array.from({ length }, () => one).join(',')}]`;
   return Promise.all(
@@ -153,7 +153,7 @@ function parameters(rng: Rng): string {
   return Array.from({ length: 1 + rng.below(4) }, () => `${name()}=${value()}`).join('&');
 }
 
-/** A document with some of its values exchanged for what does not belong there. */
+/** Returns a document with some of its values replaced by invalid ones. */
 function nonsense(rng: Rng, json: string): unknown {
   const scenario: unknown = JSON.parse(json);
   for (let n = 1 + rng.below(3); n > 0; n--) spoil(rng, scenario);

@@ -2,7 +2,7 @@ import type { ZoneId, ChangefeedId, ProcessId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { action, choiceParam, momentParam, optional, orTso, param, rangeParam } from './declaration.ts';
 
-/** What an operator says to the owner of the capture cluster, as TiCDC's console and its API do. */
+/** Actions on changefeeds and captures, which an operator sends to TiCDC's owner through its console or API. */
 
 const SOURCE = 'tiflow: cdc/api/v1/api.go';
 

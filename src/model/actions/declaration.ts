@@ -2,7 +2,7 @@ import type { WireTs } from '../wire-time.ts';
 import type { ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { ActionStatement } from './index.ts';
 
-/** What a parameter can be, and what it then is in an action. `src/scenario/actions/shapes.ts` reads each. */
+/** Maps each kind of parameter to the type of its value in an action. `src/scenario/actions/shapes.ts` parses each kind. */
 export interface ValueTypes {
   readonly region: RegionId;
   readonly store: StoreId;
@@ -11,35 +11,35 @@ export interface ValueTypes {
   readonly az: string;
   /** The id of a changefeed or an active fault. */
   readonly name: string;
-  /** Of a table or a column. */
+  /** The name of a table or a column. */
   readonly sqlName: string;
-  /** `a,b` */
+  /** Table or column names, separated by commas: `a,b`. */
   readonly sqlNames: string;
-  /** `bank.*,!bank.audit` */
+  /** Table filter rules, such as `bank.*,!bank.audit`. */
   readonly filter: string;
   readonly choice: string;
   readonly key: string;
   /** A key, or `""` for the end of the key space. */
   readonly boundary: string;
-  /** Also a key that the store refuses, so that its answer can be seen. */
+  /** A key as the user typed it. It may be one that the store refuses, so that the refusal can be seen. */
   readonly typedKey: string;
   readonly text: string;
-  /** `a=1,b=2` */
+  /** Key-value pairs, such as `a=1,b=2`. */
   readonly pairs: string;
-  /** `a,b,c` */
+  /** Keys, separated by commas: `a,b,c`. */
   readonly keys: string;
   /** Whole seconds, or a duration such as `10s`. */
   readonly seconds: number;
   readonly number: number;
   /** µs, or a duration such as `50ms`. */
   readonly duration: number;
-  /** A moment of the run, written as a duration, or one of the choices. */
+  /** A time in the run, written as a duration, or one of the parameter's choices. */
   readonly moment: number | string;
-  /** `s3://bucket/prefix` */
+  /** An object store URL, such as `s3://bucket/prefix`. */
   readonly storage: string;
-  /** A kind of the catalogue of faults. */
+  /** A kind of fault from the fault catalogue. */
   readonly fault: string;
-  /** Whatever that fault takes. */
+  /** The parameters of the chosen fault, by name. */
   readonly faultParams: Readonly<Record<string, string | number>>;
 }
 
@@ -53,12 +53,12 @@ export interface Param<
   readonly type: V;
   readonly words: string;
   readonly optional: Optional;
-  /** For numbers and durations, inclusive. */
+  /** The inclusive bounds of a number or duration parameter. */
   readonly min: number;
   readonly max: number;
-  /** For choices. */
+  /** The names that a choice or moment parameter accepts. */
   readonly choices: readonly Choice[];
-  /** It also takes a timestamp as sinks write it. */
+  /** True if the parameter also accepts a TSO, in the form that sinks write. */
   readonly tso?: true;
 }
 
@@ -104,7 +104,7 @@ export function optional<V extends ValueKind, Choice extends string>(
   return { ...given, optional: true };
 }
 
-/** One for each field of the action, in the order in which they are written. */
+/** An action's parameters: one for each field, in the order in which they are written. */
 export type Params = Readonly<Record<string, Param>>;
 
 type ValueOf<P extends Param> = P['type'] extends 'choice'
@@ -126,22 +126,22 @@ export type FieldsOf<P extends Params> = {
   readonly [Field in OptionalIn<P>]?: ValueOf<P[Field]> | TsoOf<P[Field]>;
 };
 
-/** One kind of action, apart from any run. `src/engine/actions/` says why it is impossible, and carries it out. */
+/** Declares one kind of action, independent of any run. `src/engine/actions/` checks that an action is possible, and carries it out. */
 export interface Declaration<P extends Params = Params> {
-  /** What it does, as a sentence. */
+  /** One sentence that describes what the action does. */
   readonly words: string;
   readonly params: P;
-  /** What one of them does, from what it says itself: a run that carries it out may know more. */
+  /** Describes an action from its own fields alone. A run that carries the action out may describe it in more detail. */
   readonly says: (action: FieldsOf<P> & { readonly do: string }) => ActionStatement;
-  /** The fingerprint takes the typed text in place of `says`, which can then change freely. */
+  /** True if the run's fingerprint hashes the action's typed text instead of `says`, which can then change freely. */
   readonly hashedAsTyped?: true;
-  /** As it is typed. */
+  /** An example of the action, as a user would type it. */
   readonly example: string;
-  /** The public code that does the same to a real system. */
+  /** The public source code that does the same as this action to a real system. */
   readonly source: string;
 }
 
-/** Lets `says` know the fields from `params`. */
+/** Returns `declaration` unchanged. It exists so that TypeScript infers the argument of `says` from `params`. */
 export function action<const P extends Params>(declaration: Declaration<P>): Declaration<P> {
   return declaration;
 }

@@ -15,7 +15,7 @@ const BR = {
 };
 const HOUR_US = 3_600_000_000;
 
-/** The loss of the whole upstream cluster, and what is done with the downstream one then. */
+/** Actions for the loss of the whole upstream cluster, and for recovery on the downstream cluster. */
 export const DISASTER_ACTIONS = {
   disaster: action({
     words: 'Lose the upstream cluster for good, with all that is on its disks. Clients stay.',

@@ -2,7 +2,7 @@ import type { ProcessId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { action } from './declaration.ts';
 
-/** Leaders that give up what etcd elected them to. */
+/** Actions that make a leader elected through etcd resign: the TiCDC owner or the PD leader. */
 export const ELECTION_ACTIONS = {
   resignOwner: action({
     words: 'Make the owner of the capture cluster give up its election.',

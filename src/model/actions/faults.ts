@@ -5,7 +5,7 @@ import { action, param, rangeParam } from './declaration.ts';
 const SOURCE = 'jepsen: jepsen/src/jepsen/nemesis.clj';
 const SALT_MAX = 1_000_000;
 
-/** Faults of the catalogue in `src/faults/`, begun and ended, a change of luck, and the demand to recover. */
+/** Actions that begin or heal a fault of `src/faults/`, change the random draws, or demand that the cluster recovers. */
 export const FAULT_ACTIONS = {
   fault: action({
     words: 'Begin a fault of the catalogue; it lasts until it is healed.',
@@ -43,7 +43,7 @@ export const FAULT_ACTIONS = {
 };
 
 export type FaultActionSentences = {
-  /** Before it is known what it strikes. */
+  /** Describes a fault by its kind alone, for use before its target is known. */
   'do.begin-fault-of-kind': [id: string, kind: string];
   'do.heal-fault': [id: string];
   'do.reroll': [salt: number];

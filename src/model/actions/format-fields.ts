@@ -1,4 +1,4 @@
-/** The text of an action, with its fields in the order of `names`. `src/scenario/actions/parse-action.ts` reads it. */
+/** Formats an action as text, with its fields in the order of `names`. `src/scenario/actions/parse-action.ts` parses that text. */
 export function formatFields(action: { readonly do: string }, names: readonly string[]): string {
   const fields: Readonly<Record<string, unknown>> = { ...action };
   return [action.do, ...names.flatMap((name) => formatField(name, fields[name]))].join(' ');
@@ -6,7 +6,7 @@ export function formatFields(action: { readonly do: string }, names: readonly st
 
 function formatField(name: string, value: unknown): readonly string[] {
   if (typeof value === 'string' || typeof value === 'number') return [`${name}=${quote(value)}`];
-  // The parameters of a fault stand beside those of the action.
+  // A fault's parameters are written at the same level as the action's own.
   if (typeof value === 'object' && value !== null)
     return Object.entries(value).flatMap(([inner, given]) => formatField(inner, given));
   return [];
@@ -14,7 +14,7 @@ function formatField(name: string, value: unknown): readonly string[] {
 
 const BARE = /^[^\s"\\=]+$/;
 
-/** A value as `tokenize` reads it back; text that could be taken for a number is quoted. */
+/** Formats a value so that `tokenize` reads it back unchanged. Text that looks like a number is quoted. */
 function quote(value: string | number): string {
   if (typeof value === 'number') return String(value);
   if (BARE.test(value) && !/^-?\d+$/.test(value)) return value;

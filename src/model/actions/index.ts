@@ -56,7 +56,7 @@ export function isActionKind(text: string): text is ActionKind {
   return Object.hasOwn(DECLARATIONS, text);
 }
 
-/** What a person has done to a run or will do, and what PD's operators do. Keys are user keys. */
+/** The messages that describe actions: those of a user, and those of PD's operators. Keys in them are user keys. */
 export type ActionSentences = RegionActionSentences &
   PdActionSentences &
   StoreActionSentences &
@@ -93,7 +93,7 @@ export const actionWords: WordsFor<ActionSentences> = {
   ...txnActionWords,
 };
 
-/** What an action does, from what it says itself: a run that carries it out may know more. */
+/** Describes an action from its own fields alone. A run that carries the action out may describe it in more detail. */
 export function statementOf(action: Action): ActionStatement {
   return said(action.do, action);
 }

@@ -3,11 +3,11 @@ import type { StatementOf, WordsFor } from '../words/statement.ts';
 import { formatDuration, US_PER_S } from '../time.ts';
 import { action, optional, rangeParam } from './declaration.ts';
 
-/** What can be done to one message on its way: the network as the adversary, one move at a time. */
+/** Actions that drop, delay or duplicate a single message in flight. */
 
 const SOURCE = 'etcd-io/raft: rafttest/network.go';
 
-/** Longer than any timeout of the system: whoever waits has long given up. */
+/** The longest delay of a message. It exceeds every timeout of the system, so the sender has given up by then. */
 const DELAY_MAX_US = 600 * US_PER_S;
 
 const MESSAGE = rangeParam(
@@ -61,7 +61,7 @@ export type MessageStatement = StatementOf<
 export type MessageActionSentences = {
   'do.drop-message': [message: MessageStatement];
   'do.delay-message': [message: MessageStatement, byUs: number];
-  /** `laterUs` 0: right behind the first. */
+  /** `laterUs` is 0 if the duplicate arrives right behind the original. */
   'do.duplicate-message': [message: MessageStatement, laterUs: number];
   'message.number': [message: number];
   'message.on-its-way': [label: string, from: ProcessId, to: ProcessId];

@@ -6,7 +6,7 @@ import { action, choiceParam, param } from './declaration.ts';
 
 const SOURCE = 'pd: tools/pd-ctl/pdctl/command';
 
-/** What PD is told about its own work. */
+/** Actions that change PD's operators, store labels, schedulers and settings. */
 export const PD_ACTIONS = {
   removeOperator: action({
     words: 'Make PD forget what it is doing to a Region (pd-ctl operator remove).',

@@ -2,7 +2,7 @@ import type { ZoneId, ProcessId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { action, param } from './declaration.ts';
 
-/** Signals to processes, and the power of a whole zone. */
+/** Actions that signal a process, or cut the power of a whole zone. */
 
 const SOURCE = 'jepsen: jepsen/src/jepsen/nemesis.clj';
 

@@ -4,13 +4,13 @@ import type { ActionStatement } from './index.ts';
 import { formatFields } from './format-fields.ts';
 import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
-/** RawKV by hand: what a person can type. Each goes through the client like any other operation. */
+/** The RawKV operations that a user can type. Each goes through the client like any other operation. */
 
 const SOURCE = 'client-go: rawkv/rawkv.go';
 
-/** Keys of a scan that says nothing. */
+/** The limit of a scan that gives none, in keys. */
 export const SCAN_DEFAULT = 100;
-/** More than the client takes, so that its refusal can be seen. */
+/** The largest scan limit that can be typed. It exceeds what the client accepts, so that the client's refusal can be seen. */
 const SCAN_MAX = 1_000_000;
 
 const KEY = param('typedKey', 'the user key');
@@ -107,7 +107,7 @@ export const rawActionWords: WordsFor<RawActionSentences> = {
   'do.typed': (text) => text,
 };
 
-/** An operation that was typed is told as it was typed; a pasted key of kilobytes is not. */
+/** A typed operation is described by its own text, cut to this length because a pasted key can be kilobytes long. */
 const TYPED_CHARS_MAX = 200;
 
 export function asTyped(given: { readonly do: string }): ActionStatement {
@@ -115,7 +115,7 @@ export function asTyped(given: { readonly do: string }): ActionStatement {
 }
 
 export function typedText(given: { readonly do: string }): string {
-  // A command of a document has its moment among its fields.
+  // A command of a document also has its time, `at`, among its fields.
   const names = Object.keys(given).filter((name) => name !== 'do' && name !== 'at');
   const text = formatFields(given, names);
   return text.length <= TYPED_CHARS_MAX ? text : `${text.slice(0, TYPED_CHARS_MAX - 1)}…`;

@@ -6,7 +6,7 @@ import { staleness } from '../words/amounts.ts';
 import type { StatementOf, WordsFor } from '../words/statement.ts';
 import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
-/** What can be asked of a `reads` workload. */
+/** Actions on a `reads` workload: changing its read policy, and reading one record. */
 
 const READER = param('name', 'the id of a reads workload');
 
@@ -55,7 +55,7 @@ type AsOfSentences = {
 
 type AsOf = StatementOf<AsOfSentences>;
 
-/** A part that the command does not give is null. */
+/** The messages that describe read actions. A parameter that the command omits is null. */
 export type ReadActionSentences = AsOfSentences & {
   'do.set-reads': [reader: string, asOf: AsOf | null, replicas: ReadPolicy['replicaRead'] | null];
   'do.read': [reader: string, key: string, store: StoreId | null];

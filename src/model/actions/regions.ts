@@ -2,7 +2,7 @@ import type { RegionId, StoreId } from '../ids.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { action, optional, param } from './declaration.ts';
 
-/** What PD is asked to do to a Region. */
+/** Actions that ask PD to change a Region. */
 
 const SOURCE = 'pd: tools/pd-ctl/pdctl/command';
 

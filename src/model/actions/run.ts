@@ -3,7 +3,7 @@ import { US_PER_MS, US_PER_S } from '../time.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
-/** What concerns the run itself and its load, and no server. */
+/** Actions on the run itself and its load, as opposed to a server. */
 export const RUN_ACTIONS = {
   continueRun: action({
     words: 'Keep the run going past its end, under its steady load. A run without a load gets a light one.',

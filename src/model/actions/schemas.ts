@@ -2,7 +2,7 @@ import { DDL_OPS, qualified, verbOf } from '../catalogue.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
-/** What a user types into TiDB. The statement is made from the parameters; no SQL is parsed. */
+/** The action that runs DDL in TiDB. The statement is built from the parameters; no SQL is parsed. */
 export const SCHEMA_ACTIONS = {
   ddl: action({
     words: 'Change the schema upstream. It needs a document with `cluster.tables`.',

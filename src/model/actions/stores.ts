@@ -3,7 +3,7 @@ import { DISK_GIB_MAX } from '../placement/store-spec.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
-/** Stores that come and go, and what is done to them as a whole. */
+/** Actions that add, remove or restart whole stores, or evict their leaders. */
 
 const PD_CTL = 'pd: tools/pd-ctl/pdctl/command';
 const TIUP = 'tiup: components/cluster/command';

@@ -7,7 +7,7 @@ const stream = optional(param('name', 'the streaming cluster; all of them when l
 const view = param('text', 'a materialized view, such as rich or audit.rich');
 const CHECKPOINTS = 'risingwave: docs/dev/src/design/checkpoint.md';
 
-/** What is done to a streaming database. */
+/** Actions on a streaming database. */
 export const STREAM_ACTIONS = {
   sql: action({
     words: 'Send a statement to the front end of a streaming cluster.',

@@ -4,13 +4,13 @@ import type { TxnMode } from '../txn.ts';
 import type { WordsFor } from '../words/statement.ts';
 import { action, choiceParam, optional, param, rangeParam } from './declaration.ts';
 
-/** The statements of a named transaction on a bank's accounts. They queue behind each other, and an error skips the rest. */
+/** Actions for the statements of a named transaction on a bank's accounts. They run in order, and an error skips the rest. */
 
 const TXN = param('name', 'the name of the transaction');
 const SOURCE = 'client-go: txnkv/transaction/txn.go';
 
 export const UPDATE_ROWS_MAX = 1_000;
-/** The last account that a bank can have. */
+/** The highest account number that a bank workload can have. */
 const ACCOUNT_MAX = 9_999;
 
 export const TXN_ACTIONS = {

@@ -5,7 +5,7 @@ import type { ChangefeedStateReason } from '../words/servers.ts';
 
 export type SpanState = 'Absent' | 'Prepare' | 'Commit' | 'Replicating' | 'Removing';
 
-/** The capture cluster: its members and owner, spans, pullers, sinks, checkpoints. */
+/** Trace events of the capture cluster: its members and owner, spans, pullers, sinks and checkpoints. */
 export type CaptureEvent =
   | { kind: 'etcd.lease-expired'; lease: number; owner: ProcessId }
   | { kind: 'capture.registered'; process: ProcessId; capture: CaptureId }
@@ -30,12 +30,12 @@ export type CaptureEvent =
       state: 'Absent' | 'Preparing' | 'Prepared' | 'Replicating' | 'Stopping' | 'Stopped';
       checkpoint: Ts;
     }
-  /** The resolved ts of a Region stood still: so many of its locks are of transactions that began at or before `ts`. */
+  /** A Region's resolved ts was stuck, so the puller scanned its locks: `locks` of them belong to transactions that began at or before `ts`. */
   | { kind: 'puller.locks-scanned'; capture: CaptureId; region: RegionId; ts: Ts; locks: number }
-  /** The transaction of a lock is over: its key is told commit ts, or TS_ZERO for rolled back. */
+  /** The puller resolved a lock whose transaction has ended. `commitTs` is TS_ZERO if the transaction was rolled back. */
   | { kind: 'puller.lock-resolved'; capture: CaptureId; key: string; lockTs: Ts; commitTs: Ts }
   | { kind: 'puller.resolved'; capture: CaptureId; changefeed: ChangefeedId; span: string; ts: Ts }
-  /** Rows of one span left for a store of the second cluster. */
+  /** The sink sent rows of one span to a store of the downstream cluster. */
   | {
       kind: 'sink.sent';
       capture: CaptureId;
@@ -44,14 +44,14 @@ export type CaptureEvent =
       request: number;
       rows: number;
     }
-  /** So many bytes of rows wait in the sinks of a changefeed on a capture; told when another eighth of the quota is full. */
+  /** `used` bytes of rows wait in a changefeed's sinks on one capture. Traced whenever another eighth of the quota fills. */
   | {
       kind: 'sink.memory';
       capture: CaptureId;
       changefeed: ChangefeedId;
       used: number;
       quota: number;
-      /** Of the largest transaction so far: it may exceed the quota. */
+      /** The size of the largest transaction so far, which may exceed the quota. */
       largest: number;
     }
   /** The downstream acknowledged this change as written. */
@@ -64,14 +64,14 @@ export type CaptureEvent =
       checkpoint: Ts;
       resolved: Ts;
       pdNow: Ts;
-      /** What holds it, the outermost first. */
+      /** What holds the checkpoint back, outermost first. */
       heldBy: readonly Held[];
     }
-  /** An operator has set the checkpoint: nothing is promised of changes up to it. */
+  /** An operator overwrote the checkpoint, so changes up to it are not guaranteed to be replicated. */
   | { kind: 'changefeed.overwritten'; changefeed: ChangefeedId; checkpoint: Ts }
-  /** Created with a sink that is not the downstream TiKV cluster. */
+  /** A changefeed was created with a sink other than the downstream TiKV cluster. */
   | { kind: 'changefeed.writes-to'; changefeed: ChangefeedId; sink: string }
-  /** etcd holds this of the changefeed from its `revision` on; `fresh`: it held nothing before. `process` wrote it. */
+  /** `process` wrote this status of the changefeed to etcd at `revision`. `fresh` is true if etcd had none before. */
   | {
       kind: 'changefeed.persisted';
       changefeed: ChangefeedId;

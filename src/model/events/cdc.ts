@@ -14,10 +14,10 @@ export type CdcEvent =
       checkpointTs: Ts;
       startKey: string;
       endKey: string;
-      /** It gets nothing that a changefeed has marked. */
+      /** True if the subscription skips rows that a changefeed has marked as its own writes. */
       filterLoop?: true;
     }
-  /** The scan reads what was applied up to `index`; what is applied behind it comes as deltas. */
+  /** The incremental scan reads what was applied up to `index`; entries applied later arrive as deltas. */
   | { kind: 'cdc.snapshot-taken'; store: StoreId; region: RegionId; requestId: number; index: number }
   | { kind: 'cdc.initialized'; store: StoreId; region: RegionId; requestId: number; rows: number }
   /** A row was sent to the subscriber: from the incremental scan or from the apply stream. */
@@ -30,7 +30,7 @@ export type CdcEvent =
       ts: Ts;
       op: 'put' | 'delete';
       from: 'scan' | 'delta';
-      /** Only of a transaction's row that comes whole, without a prewrite before it. */
+      /** The row's previous value. Present only for a transaction's row that is sent complete, without a prewrite before it. */
       oldValue?: string | null;
     }
   /** A transaction's lock, or the end of one, was sent to the subscriber. */
@@ -43,10 +43,10 @@ export type CdcEvent =
       startTs: Ts;
       what: 'prewrite' | 'rollback';
       from: 'scan' | 'delta';
-      /** Null for a rollback too. */
+      /** The row's previous value; null if it had none, and for a rollback. */
       oldValue: string | null;
     }
-  /** Resolved ts of these subscriptions: `regions[i]` belongs to `requestIds[i]`. */
+  /** A store published a resolved ts for several subscriptions: `regions[i]` belongs to `requestIds[i]`. */
   | {
       kind: 'cdc.resolved';
       store: StoreId;
@@ -56,7 +56,7 @@ export type CdcEvent =
     }
   /** The subscription ended without an error: its capture gave it up, or the stream broke. */
   | { kind: 'cdc.unsubscribed'; store: StoreId; region: RegionId; requestId: number }
-  /** Bytes that wait to be sent to all captures passed another eighth of the quota; `largest`: of one message. */
+  /** The bytes that a store has queued for all captures passed another eighth of the quota. `largest` is the size of the largest message. */
   | { kind: 'cdc.sink-memory'; store: StoreId; used: number; quota: number; largest: number }
   /** The subscription ended with an error; nothing may follow for this request id. */
   | { kind: 'cdc.error'; store: StoreId; region: RegionId; requestId: number; error: string };

@@ -4,16 +4,16 @@ import type { CancelStatement, OperatorStatement, RecoveryStatement } from '../w
 import type { RestStatement } from '../words/rests.ts';
 import type { NoTimestamp, StepDown } from '../words/servers.ts';
 
-/** PD and timestamps: the oracle, operators, safe points, the causal providers of the stores. */
+/** Trace events of PD and timestamps: the TSO, operators, GC safe points, and the stores' causal timestamp providers. */
 export type PdEvent =
   /** PD granted `count` consecutive timestamps ending at `last`. */
   | { kind: 'tso.granted'; pd: ProcessId; cluster: ClusterName; to: ProcessId; last: Ts; count: number }
   /**
-   * No timestamp at or above `savedMs` may be granted. `revision` is etcd's: of two saves the later one has the higher;
-   * 0 where PD has one member and saves on its own disk, in the order of the trace.
+   * PD saved its TSO window: no timestamp at or above `savedMs` may be granted. `revision` is etcd's, and orders the saves. It is 0 if PD
+   * has one member and saves to its own disk; the trace then gives the order.
    */
   | { kind: 'tso.window-saved'; pd: ProcessId; cluster: ClusterName; savedMs: number; revision: number }
-  /** This member holds the leader key, which it created at this revision of etcd. It does not serve yet. */
+  /** A PD member won the election: it holds the leader key, which it created at this etcd revision. It does not serve yet. */
   | { kind: 'pd.elected'; pd: ProcessId; cluster: ClusterName; revision: number }
   | { kind: 'pd.stepped-down'; pd: ProcessId; cluster: ClusterName; reason: StepDown }
   | {
@@ -38,13 +38,16 @@ export type PdEvent =
       says: OperatorStatement;
       reason: CancelStatement;
     }
-  /** PD takes a store out of service, takes it back, or has emptied it. */
+  /** PD changed a store's state: taken out of service, returned to service, or emptied. */
   | { kind: 'pd.store-state'; pd: ProcessId; store: StoreId; state: 'Up' | 'Offline' | 'Tombstone' }
-  /** `named`: at its beginning, the stores that are given up. */
+  /** A step of PD's unsafe recovery. The first event has `named`, the stores that are given up. */
   | { kind: 'pd.unsafe-recovery'; pd: ProcessId; says: RecoveryStatement; named?: readonly StoreId[] }
-  /** One of PD's schedulers or checkers does nothing, for another reason than before. */
+  /** One of PD's schedulers or checkers is idle, for a different reason than before. */
   | { kind: 'pd.resting'; pd: ProcessId; scheduler: string; reason: RestStatement }
-  /** A service asked that nothing above `ts` be collected; refused where more may be gone already. `min`: of all services. */
+  /**
+   * A service asked PD to keep all versions above `ts` from GC; refused if some may be gone already. `min` is the lowest safe point of all
+   * services.
+   */
   | {
       kind: 'pd.service-safe-point';
       pd: ProcessId;
@@ -54,11 +57,11 @@ export type PdEvent =
       min: Ts;
       refused: boolean;
     }
-  /** Of versions at or below `ts` only the newest of each key needs to be kept from now on. */
+  /** The GC safe point advanced: of the versions at or below `ts`, only the newest of each key must be kept. */
   | { kind: 'pd.gc-safe-point'; pd: ProcessId; cluster: ClusterName; ts: Ts }
-  /** A store dropped versions that the safe point allows it to. */
+  /** A store's GC dropped old versions, as the safe point allows. */
   | { kind: 'gc.collected'; store: StoreId; cluster: ClusterName; safePoint: Ts; versions: number }
-  /** Of each of these rows, the newest committed value that it dropped. */
+  /** For each of `keys`, the ts of the newest committed value that the store's GC dropped. */
   | {
       kind: 'gc.rows-collected';
       store: StoreId;
@@ -71,8 +74,8 @@ export type PdEvent =
   | { kind: 'ts.flushed'; store: StoreId; ts: Ts }
   | { kind: 'ts.flush-failed'; store: StoreId; reason: NoTimestamp }
   /**
-   * Generation `hlc`: a leader begins, or absorbed a Region. `maxTs` is its Region-Max-TS, `clock` the next timestamp
-   * of its store afterwards.
+   * With hybrid clocks (generation `hlc`): a leader took office or absorbed a Region. `maxTs` is its Region-Max-TS, and `clock` the store's
+   * next timestamp afterwards.
    */
   | { kind: 'ts.led'; store: StoreId; region: RegionId; term: number; maxTs: Ts; clock: Ts }
   /** The leader may stamp writes again: its sync bit is set for this term and version. */

@@ -5,15 +5,15 @@ import type { FaultStatement } from '../words/faults.ts';
 import type { RefusalStatement } from '../words/refusals.ts';
 import type { Loss } from '../words/servers.ts';
 
-/** Processes, links between them, and what is done to them: faults and commands. */
+/** Trace events of processes, network links, faults and commands. */
 export type ProcessEvent =
   | { kind: 'process.started'; process: ProcessId; incarnation: number }
-  /** `panic`: what it found wrong with its own state, in its own words; absent when it was killed. */
+  /** A process crashed. `panic` is its own message about what was wrong with its state; absent if it was killed. */
   | { kind: 'process.crashed'; process: ProcessId; panic?: string }
   | { kind: 'process.paused'; process: ProcessId }
   | { kind: 'process.resumed'; process: ProcessId }
   | { kind: 'net.dropped'; from: ProcessId; to: ProcessId; message: string; reason: Loss }
-  /** It cannot pass now. It arrives with `net.resumed`, or is dropped when its connection ends. */
+  /** A message is held up in the network. It arrives after `net.resumed`, or is dropped when its connection ends. */
   | { kind: 'net.waiting'; from: ProcessId; to: ProcessId; message: string }
   | { kind: 'net.resumed'; from: ProcessId; to: ProcessId; messages: number }
   | { kind: 'net.connection-lost'; from: ProcessId; to: ProcessId }
@@ -21,5 +21,5 @@ export type ProcessEvent =
   | { kind: 'fault.healed'; id: string; fault: string; says: FaultStatement }
   /** A timed command of the RunSpec was carried out. `given` identifies it in the fingerprint, and `says` explains it. */
   | { kind: 'command.applied'; id: string; action: ActionKind; given: ActionStatement; says: ActionStatement }
-  /** It was impossible; nothing else happened. */
+  /** A command was refused as impossible, and had no effect. */
   | { kind: 'command.refused'; id: string; action: ActionKind; reason: RefusalStatement };

@@ -27,7 +27,7 @@ export type EntryKind =
   | TxnEntryKind
   | (typeof REGION_CHANGES)[number];
 
-/** Raft on one store: roles, the log, snapshots, reads under a lease. */
+/** Trace events of Raft on one store: roles, the log, snapshots and lease reads. */
 export type RaftEvent =
   | {
       kind: 'raft.role-changed';
@@ -37,7 +37,7 @@ export type RaftEvent =
       term: number;
       role: RaftRole;
       lead: PeerId;
-      /** The store of `lead`; 0 if it is not known. It is no part of the fingerprint. */
+      /** The store of `lead`; 0 if unknown. Left out of the run's fingerprint. */
       leadStore?: StoreId;
     }
   | {
@@ -46,13 +46,13 @@ export type RaftEvent =
       store: StoreId;
       term: number;
       candidate: PeerId;
-      /** The store of `candidate`; 0 if it is not known. It is no part of the fingerprint. */
+      /** The store of `candidate`; 0 if unknown. Left out of the run's fingerprint. */
       candidateStore?: StoreId;
     }
   /**
-   * `store` has decided what to tell `asker`, who counts a majority; `reason` is null for a yes, and `other` is as in a frame's
-   * `Answer`. Some refusals are never sent. Left out are the votes granted as the cluster starts, and for reads and CheckLeader every
-   * answer that is the same as before. It only explains other records, and is no part of the fingerprint.
+   * `store` decided its answer to `asker`, which is collecting a quorum. `reason` is null for a yes, and `other` is as in a frame's
+   * `Answer`. Some refusals are never sent. Not traced: the votes granted at cluster start, and unchanged answers to reads and CheckLeader.
+   * This record only explains others, and is left out of the fingerprint.
    */
   | {
       kind: 'quorum.answered';
@@ -65,8 +65,8 @@ export type RaftEvent =
       other: number;
     }
   /**
-   * Under follower replication, the leader on `store` now sends the entries for `to` through `agent`, or with 0 by itself. It only
-   * explains other records, and is no part of the fingerprint.
+   * Under follower replication, the leader on `store` now sends the entries for `to` through `agent`, or directly if `agent` is 0. This
+   * record only explains others, and is left out of the fingerprint.
    */
   | { kind: 'raft.agent-changed'; region: RegionId; store: StoreId; to: StoreId; agent: StoreId }
   /**
@@ -116,7 +116,10 @@ export type RaftEvent =
       applied: number;
       last: number;
     }
-  /** Unsafe recovery made it leader. What its log lacks is given up; `terms` are those of its entries after `committed`. */
+  /**
+   * Unsafe recovery forced this peer to become leader, giving up what its log lacks. `terms` are the terms of its entries after
+   * `committed`.
+   */
   | {
       kind: 'raft.forced';
       region: RegionId;
@@ -125,7 +128,7 @@ export type RaftEvent =
       committed: number;
       terms: readonly number[];
     }
-  /** The store is asked to take leadership over, and has so many entries to apply first. */
+  /** A leader transfer to `store` is deferred, because that store must first apply `behind` entries. */
   | { kind: 'raft.transfer-deferred'; region: RegionId; store: StoreId; behind: number }
   | { kind: 'raft.transfer-started'; region: RegionId; store: StoreId; to: StoreId }
   /** A leader of `term` answers a read alone, trusting its lease. */

@@ -4,7 +4,7 @@ import type { Answer, Failure } from '../words/clients.ts';
 
 export type ClientOp = 'put' | 'get' | 'delete' | 'cas';
 
-/** What a scan was asked for. `from`, `to`: user keys, half-open; '' at either end: no bound. */
+/** The arguments of a scan. `from` and `to` are user keys of a half-open range; '' means unbounded. */
 export type ScanRange = {
   readonly from: string;
   readonly to: string;
@@ -13,7 +13,7 @@ export type ScanRange = {
   readonly keyOnly: boolean;
 };
 
-/** Clients and RawKV: what was asked and answered, and what the stores did for it. */
+/** Trace events of RawKV: the clients' requests and answers, and what the stores did for them. */
 export type RawEvent =
   /**
    * A client began an operation; `value` is null for get and delete. `request` is unique in the run. A `cas` says what it
@@ -27,12 +27,12 @@ export type RawEvent =
       key: string;
       value: string | null;
       expected?: string | null;
-      /** An operation on several keys is told as one for each of them: the request that carries them all. */
+      /** The id of the batch request. An operation on several keys is traced as one operation for each key. */
       batch?: number;
     }
-  /** A client began to read a range; its answer is put together from those of several Regions, at several moments. */
+  /** A client began a scan. The result combines the answers of several Regions, read at different times. */
   | ({ kind: 'client.scan-began'; client: ProcessId; request: number } & ScanRange)
-  /** In the order of the scan. `values` is empty when only keys were asked for. */
+  /** A scan finished. `keys` are in scan order; `values` is empty for a key-only scan. */
   | {
       kind: 'client.scanned';
       client: ProcessId;
@@ -44,8 +44,8 @@ export type RawEvent =
     }
   | { kind: 'client.scan-failed'; client: ProcessId; request: number; error: Failure }
   /**
-   * It ended well. For put/delete `ts` is the version written; for get `value` is what was read (null: absent). For
-   * `cas` it is what the key held, and `ts` is 0 when that was not what was expected: nothing was written.
+   * An operation succeeded. For put and delete, `ts` is the version written. For get, `value` is what was read (null if absent). For `cas`,
+   * `value` is what the key held, and `ts` is 0 if the comparison failed and nothing was written.
    */
   | {
       kind: 'client.acked';
@@ -57,7 +57,7 @@ export type RawEvent =
       ts: Ts;
       latencyUs: number;
     }
-  /** It certainly had no effect. */
+  /** An operation failed, and certainly had no effect. */
   | {
       kind: 'client.failed';
       client: ProcessId;
@@ -75,13 +75,13 @@ export type RawEvent =
       key: string;
       error: Failure;
     }
-  /** What the console tells the person who typed an operation. Follows how it ended. */
+  /** The answer that the console shows for a typed operation. Traced after the event that ends the operation. */
   | { kind: 'client.answered'; client: ProcessId; request: number; typed: string; answer: Answer }
   /** A retry after a Region error; part of the same request. */
   | { kind: 'client.retried'; client: ProcessId; request: number; error: Failure; attempt: number }
   /** Every operation of the workload ended; `ts` is a TSO taken afterwards. */
   | { kind: 'workload.finished'; client: ProcessId; workload: string; ts: Ts }
-  /** YCSB has written each record once, and its mix begins. */
+  /** The YCSB workload has loaded each record once, and starts its mix of operations. */
   | { kind: 'workload.loaded'; client: ProcessId; workload: string }
   /** A continued run has started a finished workload again. */
   | { kind: 'workload.resumed'; client: ProcessId; workload: string }
@@ -101,19 +101,19 @@ export type RawEvent =
       value: string | null;
       ts: Ts;
       request: number;
-      /** On the second cluster: the upstream timestamp of the change being applied (hidden ground truth); else 0. */
+      /** On the downstream cluster, the upstream timestamp of the replicated change (hidden ground truth); otherwise 0. */
       sourceTs: Ts;
-      /** UNIX second from which the value counts as absent; absent: never. */
+      /** The UNIX second at which the value expires; absent if it never does. */
       expireS?: number;
-      /** From its arrival at the storage layer to here: what stamping, locking and encoding cost, and what it waited. */
+      /** Time from the write's arrival at the storage layer to its proposal: stamping, locking, encoding and queueing. */
       waitedUs: number;
     }
-  /** A memory lock (key guard) held down resolved ts between `ts` and the write's apply. */
+  /** A write took a memory lock (key guard), which holds the resolved ts at `ts` until the write is applied. */
   | { kind: 'raw.locked'; store: StoreId; region: RegionId; request: number; ts: Ts }
-  /** A write got the timestamp of its data; it is proposed later, or refused. `lockFree`: it has no lock, and must be proposed at once. */
+  /** A write got its data timestamp; it is proposed later, or refused. With `lockFree` it has no lock, and must be proposed at once. */
   | { kind: 'raw.stamped'; store: StoreId; region: RegionId; request: number; ts: Ts; lockFree?: true }
   /** The memory lock of the write stamped `ts` is dropped. */
   | { kind: 'raw.unlocked'; store: StoreId; region: RegionId; request: number; ts: Ts }
-  /** A read met a version whose time is over by this store's clock, and takes the key for absent. */
+  /** A read found a version whose TTL has expired by this store's clock, and treats the key as absent. */
   | { kind: 'raw.expired'; store: StoreId; cluster: ClusterName; key: string; ts: Ts; wallMs: number }
   | { kind: 'raw.refused'; store: StoreId; region: RegionId; request: number; error: string };

@@ -2,9 +2,9 @@ import type { ProcessId, RegionId, StoreId } from '../ids.ts';
 import type { ReadWay } from '../reads.ts';
 import type { Ts } from '../ts.ts';
 
-/** Reads across zones. Only a run with a `reads` workload has these. */
+/** Trace events of reads across zones. They occur only in a run with a `reads` workload. */
 export type ReadEvent =
-  /** A reader has got one key. */
+  /** A reader received the value of one key. */
   | {
       kind: 'read.served';
       reader: ProcessId;
@@ -13,10 +13,10 @@ export type ReadEvent =
       key: string;
       way: ReadWay;
       readTs: Ts;
-      /** The reader asked for a stale read, whichever way it was served. */
+      /** True if the reader asked for a stale read, however it was served. */
       isOfPast: boolean;
     }
   /** A replica has applied `index`, and may serve stale reads up to `ts`. */
   | { kind: 'safe-ts.advanced'; store: StoreId; region: RegionId; ts: Ts; index: number }
-  /** Its range or its data has changed, and this is what is left of its safe ts; 0: nothing. */
+  /** A replica's safe ts was reset to `ts`, possibly 0, because a merge or a snapshot changed its range or data. */
   | { kind: 'safe-ts.reset'; store: StoreId; region: RegionId; ts: Ts; after: 'merge' | 'snapshot' };

@@ -3,31 +3,31 @@ import type { ClaimingWay, RecoveryPhase, ToolName } from '../recovery.ts';
 import type { Ts } from '../ts.ts';
 import type { ToolError } from '../words/tools.ts';
 
-/** Being prepared for a disaster, and getting over it. */
+/** Trace events of disaster recovery: syncpoints, redo logs, backups and the recovery itself. */
 export type RecoveryEvent =
-  /** Downstream has a row that says so: at `secondaryTs` it is what upstream was at `primaryTs`. */
+  /** A syncpoint row was written downstream: the downstream at `secondaryTs` equals the upstream at `primaryTs`. */
   | { kind: 'syncpoint.written'; changefeed: ChangefeedId; primaryTs: Ts; secondaryTs: Ts }
-  /** An owner came to a point whose row is there. At `ignoredTs`, its own start ts, later rows may have arrived. */
+  /** An owner reached a syncpoint whose row already exists. By `ignoredTs`, its own start ts, later rows may have arrived downstream. */
   | { kind: 'syncpoint.repeated'; changefeed: ChangefeedId; primaryTs: Ts; ignoredTs: Ts }
-  /** The redo log has every change up to `resolved`. Those up to `checkpoint` are downstream, and nobody needs them there. */
+  /** The redo log has every change up to `resolved`. Changes up to `checkpoint` are downstream already, so the log no longer needs them. */
   | { kind: 'redo.durable'; changefeed: ChangefeedId; checkpoint: Ts; resolved: Ts }
   /** What `cdc redo meta` prints. */
   | { kind: 'redo.meta-read'; checkpoint: Ts; resolved: Ts }
-  /** The keys of the changefeed shall become downstream what they were upstream at `claimedTs`. */
+  /** A recovery began. It claims to restore the changefeed's keys downstream to their upstream state at `claimedTs`. */
   | { kind: 'recovery.began'; process: ProcessId; way: ClaimingWay; changefeed: ChangefeedId; claimedTs: Ts }
   | { kind: 'recovery.phase'; process: ProcessId; phase: RecoveryPhase; keys: number }
-  /** Nothing was written. */
+  /** A recovery tool refused to run, and wrote nothing. */
   | { kind: 'recovery.refused'; process: ProcessId; way: ToolName; reason: ToolError }
-  /** Something may have been. */
+  /** A recovery tool failed, and may have written something. */
   | { kind: 'recovery.failed'; process: ProcessId; way: ToolName; reason: ToolError }
   | { kind: 'recovery.ended'; process: ProcessId; way: ClaimingWay; claimedTs: Ts }
-  /** From now on the second cluster is the source, and this changefeed writes to the first. */
+  /** Replication was reversed: the downstream cluster is now the source, and this changefeed writes to the former upstream. */
   | { kind: 'recovery.reversed'; changefeed: ChangefeedId }
-  /** The application has committed its first transaction in the second cluster. */
+  /** The application committed its first transaction in the downstream cluster. */
   | { kind: 'recovery.served'; client: ProcessId }
   | { kind: 'backup.began'; process: ProcessId; storage: string; backupTs: Ts }
   | { kind: 'backup.ended'; process: ProcessId; backupTs: Ts; files: number; keys: number; bytes: number }
-  /** `startKey`, `endKey`: encoded. */
+  /** A backup was restored. `startKey` and `endKey` are encoded keys. */
   | {
       kind: 'backup.restored';
       process: ProcessId;

@@ -6,14 +6,14 @@ export type RegionChange =
   | 'bootstrap'
   | (typeof REGION_CHANGES)[number]
   | 'split-new'
-  /** By unsafe recovery, empty, where no replica was left. */
+  /** Unsafe recovery created an empty Region for a range that had no replica left. */
   | 'created'
   | 'snapshot'
   | 'recovered';
 
-/** Regions: what each store knows of them, splits and merges. */
+/** Trace events of Regions: each store's view of them, splits and merges. */
 export type RegionEvent =
-  /** A request for the store that had this one's address before. */
+  /** A store received a request meant for the store that had its address before. */
   | {
       kind: 'region.store-not-match';
       store: StoreId;
@@ -34,7 +34,10 @@ export type RegionEvent =
       confVer: number;
       version: number;
       stores: readonly StoreId[];
-      /** Those of them that vote: where others were given up, or a majority of the voters is less than half of all. */
+      /**
+       * The voters among `stores`. Present only if other stores were given up, or a majority of the voters is less than half of all
+       * replicas.
+       */
       voters?: readonly StoreId[];
       index: number;
     }

@@ -6,7 +6,7 @@ import type { SqlOutcome } from '../words/streaming.ts';
 type OfView = { stream: string; view: ViewName };
 type OfViews = { stream: string; views: readonly ViewName[] };
 
-/** Streaming clusters; `stream` is the id of one. A digest is the sum, in 32 bits, of the hashes of rows as JSON. */
+/** Trace events of streaming clusters; `stream` is a cluster's id. A digest is the 32-bit sum of the hashes of the rows as JSON. */
 export type StreamEvent =
   | {
       kind: 'stream.configured';
@@ -16,7 +16,7 @@ export type StreamEvent =
       intervalUs: number;
       frequency: number;
     }
-  /** `snapshots`: the epoch at which it begins to read each input. */
+  /** A materialized view was defined. `snapshots` has the epoch at which it starts reading each input. */
   | ({
       kind: 'stream.defined';
       sql: string;
@@ -25,24 +25,24 @@ export type StreamEvent =
       snapshots: readonly Epoch[];
     } & OfView)
   | ({ kind: 'stream.backfilled'; done: number; total: number } & OfView)
-  /** `views` get no barrier after `epoch` until `view` has committed it. */
+  /** `views` get no barrier after `epoch` until `view` has committed that epoch. */
   | ({ kind: 'stream.merging'; epoch: Epoch } & OfView & OfViews)
   | ({ kind: 'stream.joined'; epoch: Epoch } & OfView)
   | ({ kind: 'stream.created' } & OfView)
   | ({ kind: 'stream.dropped' } & OfView)
-  /** Meta has dropped its compute node, and committed another. */
+  /** The meta node dropped the view's compute node, and committed the view's move to another. */
   | ({ kind: 'stream.moved'; from: ProcessId; to: ProcessId } & OfView)
-  /** Epoch 0 saves the progress through a snapshot. `held`: tables that are to stop reading the changefeed. */
+  /** A barrier was injected. Epoch 0 saves the progress through a snapshot. `held` lists the tables that must stop reading the changefeed. */
   | ({ kind: 'stream.injected'; epoch: Epoch; checkpoint: boolean; held: readonly ViewName[] } & OfViews)
   | ({ kind: 'stream.took'; actor: number; input: number; rows: number } & OfView)
   /** An input of a join has delivered a barrier. */
   | ({ kind: 'stream.arrived'; actor: number; input: number; epoch: Epoch } & OfView)
   | ({ kind: 'stream.passed'; actor: number; epoch: Epoch } & OfView)
-  /** With unary calls: every node has answered InjectBarrier, and meta calls BarrierComplete. */
+  /** With unary RPCs: every compute node has answered InjectBarrier, and the meta node calls BarrierComplete. */
   | ({ kind: 'stream.inject-answered'; epoch: Epoch } & OfViews)
   | ({ kind: 'stream.collected'; epoch: Epoch; checkpoint: boolean } & OfViews)
   | { kind: 'stream.committing'; stream: string; version: number }
-  /** `prev`: the epoch that its changes build on. */
+  /** A view committed `epoch`. `prev` is the epoch that its changes build on. */
   | ({
       kind: 'stream.committed';
       epoch: Epoch;
@@ -51,15 +51,15 @@ export type StreamEvent =
       rows: number;
       digest: number;
     } & OfView)
-  /** Its log has only what came after `epoch`. */
+  /** A view's change log was truncated, and now has only what came after `epoch`. */
   | ({ kind: 'stream.truncated'; epoch: Epoch } & OfView)
   | ({ kind: 'stream.log-lost'; upstream: ViewName } & OfView)
-  /** The end of a commit. Every view that can still follow the changefeed has it up to `upToTs`. */
+  /** A commit has finished. Every view that can still follow the changefeed has its changes up to `upToTs`. */
   | { kind: 'stream.published'; stream: string; version: number; logBytes: number; upToTs: Ts }
   | { kind: 'stream.visible'; stream: string; version: number }
-  /** `culprit`: a view or a process. */
+  /** Views are being restarted. `culprit` names the view or process that caused the restart. */
   | ({ kind: 'stream.restarting'; cause: RestartCause; culprit: string } & OfViews)
-  /** Meta has an actor built; it is to find the state of `epoch`. */
+  /** The meta node orders an actor to be built, which must open the state of `epoch`. */
   | ({ kind: 'stream.opening'; actor: number; epoch: Epoch } & OfView)
   | ({ kind: 'stream.opened'; actor: number; tables: readonly string[]; epochs: readonly Epoch[] } & OfView)
   | ({ kind: 'stream.running' } & OfViews)
@@ -73,5 +73,5 @@ export type StreamEvent =
       rows: number;
       digest: number;
     } & OfViews)
-  /** `shown`: the first rows. */
+  /** The front end answered a SQL statement. `shown` has the first rows of the result. */
   | { kind: 'stream.answered'; stream: string; text: string; ok: boolean; says: SqlOutcome; shown: string };

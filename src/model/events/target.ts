@@ -2,7 +2,7 @@ import type { ChangefeedId, ProcessId } from '../ids.ts';
 import type { WriteKind } from '../target-errors.ts';
 import type { Ts } from '../ts.ts';
 
-/** What the targets of changefeeds hold, apart from TiKV clusters. `keys[i]` was changed at `tss[i]`. */
+/** Trace events of changefeed targets other than TiKV clusters. `keys[i]` was changed at `tss[i]`. */
 export type TargetEvent =
   /** The broker appended messages, the first of them at `offset`. */
   | {
@@ -13,7 +13,7 @@ export type TargetEvent =
       partition: number;
       offset: number;
       messages: number;
-      /** The bytes of each message. */
+      /** The encoded key and value of each appended message. */
       messageKeys: readonly string[];
       messageValues: readonly string[];
       keys: readonly string[];
@@ -35,7 +35,7 @@ export type TargetEvent =
       process: ProcessId;
       changefeed: ChangefeedId;
       statements: number;
-      /** Who sent them, and each as text. */
+      /** The process that sent the statements, and the text of each. */
       from: ProcessId;
       texts: readonly string[];
       keys: readonly string[];
@@ -43,7 +43,7 @@ export type TargetEvent =
     }
   /** A target answered a write with this error of its own, because of a fault or a write conflict. */
   | { kind: 'target.refused'; process: ProcessId; changefeed: ChangefeedId; write: WriteKind; error: string }
-  /** Only of the store that holds redo logs: a check must know which of their files are left. */
+  /** A file was deleted. Traced only for the object store that holds redo logs, because a check must know which files are left. */
   | { kind: 'storage.deleted'; process: ProcessId; path: string }
   | {
       kind: 'storage.put';
@@ -51,7 +51,7 @@ export type TargetEvent =
       changefeed: ChangefeedId;
       path: string;
       bytes: number;
-      /** Of a file with the rows of a sink: who put it, and its contents. */
+      /** For a file with a sink's rows: the process that wrote it, and its contents. */
       from?: ProcessId;
       body?: string;
       keys: readonly string[];

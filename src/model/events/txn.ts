@@ -3,7 +3,7 @@ import type { Ts } from '../ts.ts';
 import type { CommitProtocol, TxnMode } from '../txn.ts';
 import type { Failure, Purpose } from '../words/clients.ts';
 
-/** Where an entry of a transaction's command stands; `request` is that of whoever sent it. */
+/** The position in the Raft log at which a transaction's command was proposed. `request` is the sender's request id. */
 type TxnProposal = {
   store: StoreId;
   cluster: ClusterName;
@@ -18,13 +18,13 @@ type TxnProposal = {
 
 export type StatementKind = 'begin' | 'update' | 'commit' | 'rollback';
 
-/** Transactions, as their clients and the stores saw them. */
+/** Trace events of transactions, as their clients and the stores saw them. */
 export type TxnEvent =
-  /** A client began a transaction, for a purpose. Without `mode` it is optimistic. */
+  /** A client began a transaction, whose purpose is `says`. Without `mode` it is optimistic. */
   | { kind: 'txn.begun'; client: ProcessId; request: number; startTs: Ts; says: Purpose; mode?: TxnMode }
   /** The application asks a named transaction for its next statement. The client answers with `client.answered`. */
   | { kind: 'txn.statement'; client: ProcessId; request: number; txn: string; statement: StatementKind }
-  /** It has locked these keys, and read them as of `forUpdateTs`. */
+  /** A transaction locked these keys, and read them as of `forUpdateTs`. */
   | {
       kind: 'txn.read-for-update';
       client: ProcessId;
@@ -34,11 +34,11 @@ export type TxnEvent =
       keys: readonly string[];
       values: readonly (string | null)[];
     }
-  /** It begins to commit `keys` rows. Only of pessimistic and named transactions. */
+  /** A transaction begins to commit `keys` rows. Traced only for pessimistic and named transactions. */
   | { kind: 'txn.committing'; client: ProcessId; request: number; startTs: Ts; keys: number }
-  /** It has the timestamp that its commit ts must reach, and sends its prewrites. Likewise. */
+  /** A transaction has the lower bound for its commit ts, and sends its prewrites. Traced only for pessimistic and named transactions. */
   | { kind: 'txn.prewriting'; client: ProcessId; request: number; startTs: Ts }
-  /** It read these keys as of `startTs` (null: absent). A transaction may read several times. */
+  /** A transaction read these keys as of `startTs`; a null value means absent. A transaction may read several times. */
   | {
       kind: 'txn.read';
       client: ProcessId;
@@ -47,7 +47,7 @@ export type TxnEvent =
       keys: readonly string[];
       values: readonly (string | null)[];
     }
-  /** Its primary is committed, and so is all of it. `keys` were written. */
+  /** A transaction's primary key is committed, and with it the whole transaction. `keys` are the keys that it wrote. */
   | {
       kind: 'txn.committed';
       client: ProcessId;
@@ -55,17 +55,17 @@ export type TxnEvent =
       startTs: Ts;
       commitTs: Ts;
       keys: readonly string[];
-      /** Of a named transaction, only the time for which its statements ran. */
+      /** The transaction's latency. For a named transaction, only the time during which its statements ran. */
       latencyUs: number;
       protocol: CommitProtocol;
     }
-  /** It certainly has no effect; the client may try the same again with a new transaction. */
+  /** A transaction aborted, and certainly has no effect. The client may retry with a new transaction. */
   | { kind: 'txn.aborted'; client: ProcessId; request: number; startTs: Ts; error: Failure }
-  /** The answer never came: it may or may not be committed. */
+  /** No answer came, so the transaction may or may not be committed. */
   | { kind: 'txn.unknown'; client: ProcessId; request: number; startTs: Ts; error: Failure }
-  /** Somebody ran into a lock of another transaction; `error` is what the store said. */
+  /** A request ran into another transaction's lock; `error` is the store's answer. */
   | { kind: 'txn.blocked'; client: ProcessId; request: number; key: string; lockTs: Ts; error: string }
-  /** What it found out about the transaction of a lock: commit ts, TS_ZERO for rolled back. */
+  /** A client learned the outcome of a lock's transaction: its commit ts, or TS_ZERO if it was rolled back. */
   | { kind: 'txn.resolved'; client: ProcessId; request: number; key: string; lockTs: Ts; commitTs: Ts }
   | ({
       kind: 'txn.prewrite-proposed';
@@ -76,7 +76,7 @@ export type TxnEvent =
       minCommitTs: Ts;
       asyncCommit: boolean;
     } & TxnProposal)
-  /** `ts` is the commit ts. `sourceTs` as for `raw.proposed`. `source`: the mark of a changefeed in BDR mode. */
+  /** A commit was proposed at commit ts `ts`. `sourceTs` is as in `raw.proposed`; `source` marks a changefeed's write in BDR mode. */
   | ({
       kind: 'txn.commit-proposed';
       value: string | null;
@@ -91,7 +91,7 @@ export type TxnEvent =
   | ({ kind: 'txn.rollback-proposed' } & TxnProposal)
   /** The rollback leaves a record that keeps a late prewrite out, whether or not the key was locked. */
   | ({ kind: 'txn.rollback-record-proposed' } & TxnProposal)
-  /** The client says that it is alive: its locks are left alone for `ttlMs` after its start ts. `key` is its primary. */
+  /** A client's heartbeat was proposed for the primary `key`: its locks stay valid until `ttlMs` after its start ts. */
   | ({ kind: 'txn.heart-beat-proposed'; ttlMs: number } & TxnProposal)
   /** A leader grants a pessimistic lock. */
   | {
@@ -117,7 +117,7 @@ export type TxnEvent =
     }
   /** Each transaction of `cycle` waits for the next, and the last for the first. The request of the first fails. */
   | { kind: 'txn.deadlock'; store: StoreId; cycle: readonly Ts[] }
-  /** Locks in memory follow their keys to `region` in a split, or are proposed in it before a transfer or merge. */
+  /** In-memory pessimistic locks followed their keys to `region` in a split, or were proposed in it before a leader transfer or merge. */
   | {
       kind: 'txn.locks-moved';
       store: StoreId;

@@ -4,9 +4,9 @@ import { distinctScore, keepsIsolationLevel, labelOf, meetsConstraints } from '.
 import type { PlacementRule } from './rules.ts';
 
 /**
- * The best isolated of the stores that a rule allows beside `others` (pd: pkg/schedule/checker/replica_strategy.go). `stores` are
- * those without a replica of the Region that are not down, leaving or full. Pass the busy and the disconnected ones too: PD waits
- * for them, and takes no worse store meanwhile.
+ * Returns the best isolated stores on which a rule allows a replica besides `others` (pd: pkg/schedule/checker/replica_strategy.go).
+ * `stores` are those without a replica of the Region that are not down, leaving or full. Pass the busy and the disconnected ones too: PD
+ * waits for them, and takes no worse store meanwhile.
  */
 export function storesToAdd<S extends Labelled>(
   { constraints, locationLabels, isolationLevel }: PlacementRule,
@@ -25,7 +25,10 @@ export function storesToAdd<S extends Labelled>(
   return best;
 }
 
-/** The same in place of a replica that is lost or leaves. The only replica of a rule goes far from where it was, as in PD. */
+/**
+ * Returns the best isolated stores to replace a replica that is lost or leaving. A rule's only replica moves far from where it was, as in
+ * PD.
+ */
 export function storesToReplace<R extends Replica, S extends Labelled>(
   { rule, replicas }: RuleFit<R>,
   old: R,
@@ -34,7 +37,7 @@ export function storesToReplace<R extends Replica, S extends Labelled>(
   return storesToAdd(rule, replicas.length > 1 ? replicas.filter((each) => each !== old) : replicas, stores);
 }
 
-/** The same where they are better isolated than `old` is from the replicas that rules of its role could use. */
+/** Returns the best stores that are better isolated than `old` from the replicas that rules of its role could use. */
 export function storesToImprove<R extends Replica, S extends Labelled>(
   { fits, orphans }: RegionFit<R>,
   { rule }: RuleFit<R>,
@@ -53,13 +56,16 @@ export function storesToImprove<R extends Replica, S extends Labelled>(
   return storesToAdd(rule, others, better);
 }
 
-/** A replica that a rule asks for, and its store; null where there is none for it. */
+/** A replica that a placement rule asks for, and its store; null if no store is available. */
 export interface Placed<S> {
   readonly rule: PlacementRule;
   readonly store: S | null;
 }
 
-/** Where the replicas of a new Region lie. Isolation counts within a rule, then among all; of equals the earlier store is taken. */
+/**
+ * Chooses the stores for a new Region's replicas. Isolation counts within a rule first, then among all replicas; on a tie the earlier store
+ * wins.
+ */
 export function placeRegion<S extends Labelled>(
   rules: readonly PlacementRule[],
   stores: readonly S[],
@@ -79,7 +85,7 @@ export function placeRegion<S extends Labelled>(
     );
     const all = slots.flatMap((each) => (each === slot ? [] : (each.store ?? [])));
     const [free] = storesToAdd({ ...slot.rule, isolationLevel: '' }, all, best);
-    // Else another rule may be able to do with another store.
+    // If no store is free, take one from another rule that can use a different store.
     const found =
       free ??
       stores.find((store) => {

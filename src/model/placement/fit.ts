@@ -9,30 +9,30 @@ export interface Replica extends Labelled {
 
 export interface RuleFit<R extends Replica> {
   readonly rule: PlacementRule;
-  /** At most as many as the rule's count. */
+  /** The replicas assigned to the rule, at most as many as its count. */
   readonly replicas: readonly R[];
-  /** Those of them that are in the right place, but have another role. */
+  /** The assigned replicas that are on a suitable store, but have the wrong role. */
   readonly wrongRole: readonly R[];
   readonly isolation: number;
 }
 
 export interface RegionFit<R extends Replica> {
-  /** One for each rule, in their order. */
+  /** One fit for each rule, in the order of the rules. */
   readonly fits: readonly RuleFit<R>[];
-  /** What no rule needs. */
+  /** The replicas that no rule needs. */
   readonly orphans: readonly R[];
 }
 
 /**
- * Deals the replicas of a Region out to its rules (pd: pkg/schedule/placement/fit.go). An earlier rule comes first, and for each
- * the number counts, then the roles, then the isolation. Of equals the earlier replicas are taken: PD lists the healthy ones first.
+ * Assigns a Region's replicas to its placement rules (pd: pkg/schedule/placement/fit.go). Earlier rules have priority, and within a rule
+ * the count matters first, then the roles, then the isolation. On a tie the earlier replicas win: PD lists the healthy ones first.
  */
 export function fitRegion<R extends Replica>(
   replicas: readonly R[],
   rules: readonly PlacementRule[],
 ): RegionFit<R> {
   const [only] = rules;
-  // The usual case leaves nothing to choose.
+  // Fast path: with one rule that takes every replica, there is nothing to choose.
   if (
     only !== undefined &&
     rules.length === 1 &&
@@ -40,7 +40,7 @@ export function fitRegion<R extends Replica>(
     replicas.every((each) => meetsConstraints(each, only.constraints))
   )
     return { fits: [fitOf(only, replicas)], orphans: [] };
-  // Many choices leave the same replicas to the later rules.
+  // Memoized, because many choices leave the same replicas to the later rules.
   const known = new Map<number, RegionFit<R>>();
   const fitFrom = (at: number, free: readonly R[]): RegionFit<R> => {
     const rule = rules[at];
@@ -66,12 +66,12 @@ export function fitRegion<R extends Replica>(
   return fitFrom(0, replicas);
 }
 
-/** The rule has its replicas, each in its role. */
+/** True if the rule has all its replicas, each in the right role. */
 export function isRuleSatisfied({ rule, replicas, wrongRole }: RuleFit<Replica>): boolean {
   return replicas.length === rule.count && wrongRole.length === 0;
 }
 
-/** Every rule is satisfied, and no replica is left over. */
+/** True if every rule is satisfied and no replica is left over. */
 export function isSatisfied({ fits, orphans }: RegionFit<Replica>): boolean {
   return fits.length > 0 && fits.every(isRuleSatisfied) && orphans.length === 0;
 }
@@ -81,8 +81,8 @@ export function ruleFitOf<R extends Replica>({ fits }: RegionFit<R>, replica: R)
 }
 
 /**
- * Whether the Region fits its rules no worse with `to` in the place of `from`: what balancing asks before it moves a replica to
- * another store, or the leadership to another replica.
+ * True if the Region fits its rules no worse with `to` in place of `from`. Balancing checks this before it moves a replica to another
+ * store, or the leadership to another replica.
  */
 export function mayReplace<R extends Replica>(fit: RegionFit<R>, from: R, to: Labelled): boolean {
   const own = ruleFitOf(fit, from);
@@ -101,7 +101,7 @@ function fitOf<R extends Replica>(rule: PlacementRule, replicas: readonly R[]): 
   return { rule, replicas, wrongRole, isolation: isolationScore(replicas, rule.locationLabels) };
 }
 
-/** Positive where `a` is the better, by the first of its rules that makes a difference. */
+/** Compares two fits by the first rule in which they differ; positive if `a` is better. */
 function compareFits(a: readonly RuleFit<Replica>[], b: readonly RuleFit<Replica>[]): number {
   for (const [i, x] of a.entries()) {
     const y = b[i] ?? x;
@@ -114,7 +114,7 @@ function compareFits(a: readonly RuleFit<Replica>[], b: readonly RuleFit<Replica
   return 0;
 }
 
-/** Those without the last item come first. */
+/** Returns all subsets of the given size, starting with those that lack the last item. */
 function subsets<T>(items: readonly T[], size: number): (readonly T[])[] {
   if (size === 0) return [[]];
   if (size === items.length) return [items];

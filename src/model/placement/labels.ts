@@ -1,4 +1,4 @@
-/** What a store says of itself: `zone`, `rack`, `host`, `engine`. */
+/** A store's labels, such as `zone`, `rack`, `host` and `engine`. */
 export type Labels = Readonly<Record<string, string>>;
 
 export interface Labelled {
@@ -16,10 +16,10 @@ export interface LabelConstraint {
   readonly values?: readonly string[];
 }
 
-/** One level of location outweighs all differences at the levels below it. */
+/** The factor by which a difference at one location level outweighs all differences at the levels below. */
 const LEVEL_WEIGHT = 100;
 
-/** `''` where the store has no such label. The case of keys does not matter. */
+/** Returns the value of a store's label; `''` if it has none. Keys are case-insensitive. */
 export function labelOf({ labels }: Labelled, key: string): string {
   if (Object.hasOwn(labels, key)) return labels[key] ?? '';
   const lower = key.toLowerCase();
@@ -30,14 +30,17 @@ export function isTiFlash(store: Labelled): boolean {
   return labelOf(store, 'engine') === 'tiflash';
 }
 
-/** Neither repair nor balancing sends replicas to such a store (pd: pkg/schedule/filter/filters.go, NewSpecialUseFilter). */
+/**
+ * True for a special-use store, to which neither repair nor balancing sends replicas (pd: pkg/schedule/filter/filters.go,
+ * NewSpecialUseFilter).
+ */
 export function isSpecialUse(store: Labelled): boolean {
   return ['reserved', 'hotRegion'].includes(labelOf(store, 'specialUse'));
 }
 
 /**
- * A store with an exclusive label (`engine`, `exclusive`, `$…`) meets only constraints that name it. That is what keeps
- * voters off TiFlash (pd: pkg/schedule/placement/label_constraint.go).
+ * True if a store meets all constraints. A store with an exclusive label (`engine`, `exclusive`, `$…`) meets only constraints that name the
+ * label, which keeps voters off TiFlash (pd: pkg/schedule/placement/label_constraint.go).
  */
 export function meetsConstraints(store: Labelled, constraints: readonly LabelConstraint[] = []): boolean {
   for (const label of Object.keys(store.labels)) {
@@ -51,7 +54,10 @@ export function meetsConstraints(store: Labelled, constraints: readonly LabelCon
   });
 }
 
-/** The higher the first level at which two stores differ, the larger. Case and missing labels make no difference (pd: pkg/core/store.go). */
+/**
+ * The distance of two stores: larger the higher the first location level at which they differ. Case and missing labels make no difference
+ * (pd: pkg/core/store.go).
+ */
 function distance(a: Labelled, b: Labelled, locationLabels: readonly string[]): number {
   let score = 0;
   for (const key of locationLabels) {
@@ -80,8 +86,8 @@ export function isolationScore(stores: readonly Labelled[], locationLabels: read
 }
 
 /**
- * Whether a store shares its place with none of the others, down to the isolation level. Here PD does tell cases apart, and
- * takes two missing labels for equal (pd: pkg/schedule/filter/filters.go).
+ * True if a store shares its location with none of the others, down to the isolation level. Here PD is case-sensitive, and treats two
+ * missing labels as equal (pd: pkg/schedule/filter/filters.go).
  */
 export function keepsIsolationLevel(
   store: Labelled,
@@ -94,10 +100,10 @@ export function keepsIsolationLevel(
   return others.every((other) => levels.some((key) => labelOf(store, key) !== labelOf(other, key)));
 }
 
-/** Keys and values of labels, as PD takes them; keys may begin with `$`. */
+/** Matches the label keys and values that PD accepts; keys may begin with `$`. */
 export const LABEL_TEXT = /^\$?[A-Za-z0-9]([-\w./]{0,61}[A-Za-z0-9])?$/;
 
-/** Reads `host=h1,engine=tiflash`; null where that is not its form, or a key comes twice. */
+/** Parses labels such as `host=h1,engine=tiflash`; null if the text is malformed or repeats a key. */
 export function parseLabels(text: string): Labels | null {
   const pairs = text.split(',').map((pair) => pair.split('=').map((part) => part.trim()));
   if (!pairs.every((pair) => pair.length === 2 && pair.every((part) => LABEL_TEXT.test(part)))) return null;

@@ -9,7 +9,7 @@ import { buildRuleList, defaultRule, leaderZoneRules, ruleBoundsIn, ruleName, ru
 
 const LEVELS = ['zone', 'host'];
 
-/** `a1`: zone a, host 1. */
+/** Makes a replica whose name gives its labels: `a1` is in zone a, on host 1. */
 function at(name: string, role: Replica['role'] = 'follower') {
   return { name, role, labels: { zone: name.slice(0, 1), host: name.slice(1) } };
 }

@@ -17,19 +17,19 @@ export interface Isolation {
 export interface PlacementRule extends Isolation {
   /** The rule's group. Absent: `pd`. */
   readonly group?: string;
-  /** Its name in its group. */
+  /** The rule's name within its group. */
   readonly id: string;
-  /** Its order in its group; absent: 0. */
+  /** The rule's order within its group; absent: 0. */
   readonly index?: number;
-  /** Whether it replaces the rules before it in its group. */
+  /** Whether the rule replaces the rules before it in its group. */
   readonly override?: boolean;
-  /** The first user key to which it applies. Absent: the beginning of the key space. */
+  /** The first user key to which the rule applies. Absent: the beginning of the key space. */
   readonly startKey?: string;
-  /** The user key before which it ends. Absent: the end of the key space. */
+  /** The user key before which the rule ends. Absent: the end of the key space. */
   readonly endKey?: string;
-  /** The role of its replicas. A `voter` may lead or follow. */
+  /** The role of the rule's replicas. A `voter` may lead or follow. */
   readonly role: (typeof RULE_ROLES)[number];
-  /** How many replicas it asks for. */
+  /** How many replicas the rule asks for. */
   readonly count: number;
   /** Conditions on a store's labels, all of which must hold. */
   readonly constraints?: readonly LabelConstraint[];
@@ -38,9 +38,9 @@ export interface PlacementRule extends Isolation {
 export interface RuleGroup {
   /** The group's name, as its rules give it in `group`. */
   readonly id: string;
-  /** Its order among the groups; absent: 0. */
+  /** The group's order among all rule groups; absent: 0. */
   readonly index?: number;
-  /** Whether it replaces the groups before it, in the ranges where it has a rule. */
+  /** Whether the group replaces the groups before it, in the ranges where it has a rule. */
   readonly override?: boolean;
 }
 
@@ -51,7 +51,7 @@ export function groupOf(rule: PlacementRule): string {
   return rule.group ?? 'pd';
 }
 
-/** As PD names it: `pd/default`. */
+/** Returns a rule's name as PD writes it, such as `pd/default`. */
 export function ruleName(rule: PlacementRule): string {
   return `${groupOf(rule)}/${rule.id}`;
 }
@@ -61,7 +61,7 @@ export function defaultRule(count: number, isolation: Isolation = {}): Placement
   return { ...isolation, id: 'default', role: 'voter', count };
 }
 
-/** Whether max-replicas is this rule's count. */
+/** True for PD's default rule over the whole key space, whose count is max-replicas. */
 export function isDefaultRule(rule: PlacementRule): boolean {
   return ruleName(rule) === 'pd/default' && (rule.startKey ?? '') === '' && (rule.endKey ?? '') === '';
 }
@@ -123,7 +123,7 @@ export function buildRuleList(rules: readonly PlacementRule[], groups: readonly 
   return list;
 }
 
-/** The rules of a Region. None where it reaches across the bound of a rule: PD splits it there first. */
+/** Returns the rules that apply to a Region's range; none if the range crosses a rule's boundary, where PD must split it first. */
 export function rulesFor(list: RuleList, range: KeyRange): readonly PlacementRule[] {
   const at = indexOf(list, range.startKey);
   const next = list[at + 1];
@@ -157,7 +157,7 @@ function isBeforeEnd(key: string, { endKey }: KeyRange): boolean {
   return endKey === '' || key < endKey;
 }
 
-/** Of the range that holds the key. */
+/** Returns the index of the range in `list` that holds `key`. */
 function indexOf(list: RuleList, key: string): number {
   let [low, high] = [0, list.length - 1];
   while (low < high) {

@@ -9,19 +9,19 @@ export interface Disk {
 }
 
 export interface Scored {
-  /** `region_size`: its replicas as PD counts them, before compression. */
+  /** `region_size`: the size of the store's replicas as PD counts them, before compression. */
   readonly regionMib: number;
-  /** `region_weight`. */
+  /** PD's `region_weight` of the store. */
   readonly weight: number;
-  /** Null where it is not known: the size alone counts then. */
+  /** The store's disk; null if unknown, in which case only the size counts. */
   readonly disk: Disk | null;
 }
 
 export interface ScoreSettings {
-  /** `region-score-formula-version`. */
+  /** PD's setting `region-score-formula-version`. */
   readonly scoreFormula: 'v1' | 'v2';
   readonly lowSpaceRatio: number;
-  /** Only v1 uses it. */
+  /** PD's `high-space-ratio`, which only formula v1 uses. */
   readonly highSpaceRatio: number;
 }
 
@@ -29,8 +29,8 @@ const GIB = 1_024;
 const WEIGHT_MIN = 1e-6;
 
 /**
- * What balancing levels: PD moves replicas from stores with a high score to stores with a low one (pd: pkg/core/store.go,
- * RegionScore). `deltaMib` asks for the score with so much more or less on the store.
+ * Returns a store's Region score. PD balances by moving replicas from high scores to low ones (pd: pkg/core/store.go, RegionScore).
+ * `deltaMib` gives the score with that much data added or removed.
  */
 export function regionScore(
   { regionMib, weight, disk }: Scored,
@@ -44,7 +44,7 @@ export function regionScore(
 
 const V1_SCORE_MAX = 1_073_741_824;
 
-/** The size while there is much room, the lack of space once there is little, and a straight line between the two. */
+/** Score formula v1: the data size while there is much free space, the lack of space once there is little, and linear in between. */
 function scoreV1(regionMib: number, disk: Disk, settings: ScoreSettings, deltaMib: number): number {
   const { capacityMib, availableMib, usedMib } = disk;
   const amplification = regionMib === 0 || usedMib === 0 ? 1 : regionMib / usedMib;
@@ -66,12 +66,12 @@ function reserveGib({ capacityMib }: Disk, { lowSpaceRatio }: ScoreSettings): nu
   return Math.max(V2_RESERVE_GIB, (capacityMib / GIB) * (1 - lowSpaceRatio));
 }
 
-/** So little is free that the score goes by free space alone, and each move changes it by far more than PD tolerates. */
+/** True if the disk is so full that the v2 score depends on free space alone, and each move changes it by far more than PD tolerates. */
 export function isInReserve(disk: Disk, settings: ScoreSettings): boolean {
   return settings.scoreFormula === 'v2' && disk.availableMib / GIB <= reserveGib(disk, settings);
 }
 
-/** The size, weighted more the less space is left above a reserve. Inside the reserve the score is huge. */
+/** Score formula v2: the data size, weighted more as the space above a reserve shrinks. Inside the reserve the score is huge. */
 function scoreV2(regionMib: number, disk: Disk, settings: ScoreSettings, deltaMib: number): number {
   const size = regionMib + deltaMib < 0 ? regionMib : regionMib + deltaMib;
   const capacity = disk.capacityMib / GIB;
@@ -87,7 +87,10 @@ function scoreV2(regionMib: number, disk: Disk, settings: ScoreSettings, deltaMi
   return (1 + (V2_SPACE_WEIGHT * ln(capacity / room)) / (capacity - room)) * size;
 }
 
-/** PD does not trust an estimate that doubles or halves the store's files, or that leaves the disk's bounds. */
+/**
+ * Estimates the free space after a change of `deltaMib`. PD ignores an estimate that doubles or halves the store's files, or exceeds the
+ * disk's bounds.
+ */
 function availableWith(
   regionMib: number,
   { capacityMib, availableMib, usedMib }: Disk,

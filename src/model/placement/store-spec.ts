@@ -4,7 +4,7 @@ export const DISK_GIB_MAX = 1_048_576;
 
 /** A store's disk. How full it is follows from the replicas on it. */
 export interface DiskSpec {
-  /** Its capacity in MiB. */
+  /** The disk's capacity in MiB. */
   readonly capacityMib: number;
   /** MiB of files that are not the store's, and that stay when its replicas go. Absent: none. */
   readonly otherMib?: number;
@@ -14,9 +14,9 @@ export interface DiskSpec {
 
 /** How fast PD may move the replicas of one store (pd-ctl `store limit ID`). */
 export interface StoreLimits {
-  /** Replicas that may be added to it per minute. Absent: the limit of all stores. */
+  /** Replicas that may be added to the store per minute. Absent: the limit of all stores. */
   readonly addPeer?: number;
-  /** Replicas that may be removed from it per minute. Absent: the limit of all stores. */
+  /** Replicas that may be removed from the store per minute. Absent: the limit of all stores. */
   readonly removePeer?: number;
 }
 

@@ -7,7 +7,7 @@ type NumberSetting = {
   [N in keyof PdConfig]: PdConfig[N] extends number ? N : never;
 }[keyof PdConfig];
 
-/** What `pd-ctl config set` changes while the cluster runs, under its names there; `store-limit` is `store limit all`. */
+/** The settings that `pd-ctl config set` changes at run time, by their pd-ctl names; `store-limit` is `store limit all`. */
 const OPTIONS = {
   'leader-schedule-limit': ['leaderScheduleLimit', 'count'],
   'region-schedule-limit': ['regionScheduleLimit', 'count'],
@@ -28,7 +28,7 @@ export type PdOption = keyof typeof OPTIONS;
 
 export const PD_OPTIONS = Object.keys(OPTIONS) as readonly PdOption[];
 
-/** Reads `64`, or `10s` where the option is a time; null when it is neither or out of range. */
+/** Parses a PD option's value, such as `64`, or `10s` for a duration; null if it is malformed or out of range. */
 export function readPdOption(option: PdOption, text: string): Partial<PdConfig> | null {
   const [setting, unit] = OPTIONS[option];
   const given = unit === 'duration' ? parseDuration(text) : parseWhole(text);
@@ -38,7 +38,7 @@ export function readPdOption(option: PdOption, text: string): Partial<PdConfig> 
   return value < kind.min || value > kind.max ? null : { [setting]: value };
 }
 
-/** The least and the most µs of an option; null where it is not a time. */
+/** Returns the bounds of a PD option in µs; null if the option is not a duration. */
 export function timeRangeOf(option: PdOption): { readonly min: number; readonly max: number } | null {
   const { kind } = PD[OPTIONS[option][0]];
   return kind.type === 'time' ? kind : null;

@@ -1,6 +1,6 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
 
-/** What a document may write for a setting. */
+/** The values that a document may give for a setting. */
 export type SettingKind =
   | { readonly type: 'time' | 'whole'; readonly min: number; readonly max: number }
   | { readonly type: 'flag' }
@@ -24,22 +24,22 @@ export const MIB = 1_024 * 1_024;
 const DAY_US = 86_400 * US_PER_S;
 const TIB = 1_024 * 1_024 * MIB;
 
-/** Any time, µs; as long as a run may take. */
+/** Declares a duration setting in µs, from 0 up to the length of the longest run. */
 export const time = (real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'time', min: 0, max: 3_600 * US_PER_S }, real, watchable },
 });
 
-/** A rhythm: faster than 1 ms would flood the queue and starve everything else. */
+/** Declares an interval setting of at least 1 ms. A shorter interval would flood the event queue and starve everything else. */
 export const rhythm = (real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'time', min: US_PER_MS, max: 3_600 * US_PER_S }, real, watchable },
 });
 
-/** A time above which the real system refuses to start. */
+/** Declares a duration setting with a maximum, above which the real system refuses to start. */
 export const upTo = (max: number, real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'time', min: US_PER_MS, max }, real, watchable },
 });
 
-/** Longer than a run: real stores wait hours for a lost leader. */
+/** Declares a duration setting that may be longer than a run: real stores wait hours for a lost leader. */
 export const long = (real: number, watchable = real): Setting<number> => ({
   ...{ kind: { type: 'time', min: US_PER_MS, max: DAY_US }, real, watchable },
 });
@@ -60,7 +60,7 @@ export const oneOf = <const T extends string>(of: readonly T[], real: NoInfer<T>
   ...{ kind: { type: 'one', of }, real, watchable: real },
 });
 
-/** Any of these, each at most once. */
+/** Declares a setting that is a subset of `of`, with each value at most once. */
 export const someOf = <const T extends string>(
   of: readonly T[],
   real: readonly NoInfer<T>[],

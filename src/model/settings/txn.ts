@@ -1,7 +1,7 @@
 import { US_PER_MS, US_PER_S } from '../time.ts';
 import { oneOf, rhythm } from './setting.ts';
 
-/** Pessimistic transactions. Optimistic ones use none of these. */
+/** Settings of pessimistic transactions. Optimistic ones use none of them. */
 export const TXN = {
   /**
    * Where a leader keeps a pessimistic lock: in its `memory` only, in the Raft log but answered once proposed (`pipelined`), or answered

@@ -13,22 +13,22 @@ interface Column {
   readonly type: 'int' | 'text';
 }
 
-/** A query whose names are looked up. Columns are places in the row of its input; of a join, in both rows side by side. */
+/** A query with its names resolved. A column is an index into the input row; for a join, into both rows concatenated. */
 export interface Plan {
   readonly inputs: readonly ViewName[];
-  /** The upstream table whose rows it takes from the changefeed, unless these are the accounts. */
+  /** The upstream table whose rows the view takes from the changefeed; absent for the accounts table. */
   readonly source?: string;
-  /** The column of each side, as a place in that side's own row. */
+  /** The join column of each side, as an index into that side's own row. */
   readonly on: readonly [number, number] | null;
   readonly where: readonly {
     readonly column: number;
     readonly op: Comparison;
     readonly value: number | string;
   }[];
-  /** Null: it aggregates nothing. Empty: all rows are one group. */
+  /** The GROUP BY columns. Null if the query does not aggregate, and empty if all rows form one group. */
   readonly groupBy: readonly number[] | null;
   readonly columns: readonly (Column & { readonly fn: 'value' | 'count' | 'sum'; readonly of: number })[];
-  /** From the changefeed to here. */
+  /** The number of paths from the changefeed to this view. */
   readonly paths: number;
 }
 
@@ -36,7 +36,7 @@ export interface Definition extends ViewSpec {
   readonly plan: Plan;
 }
 
-/** Of a table: it has the rows of the changefeed as they are, with the columns that `source` begins with. */
+/** Returns the plan of a table: the changefeed's rows unchanged, with the initial columns of the upstream table `source`. */
 function tablePlan(source: string): Plan {
   const isAccounts = source === ACCOUNTS.name;
   const columns: readonly Column[] = [
@@ -54,7 +54,7 @@ function tablePlan(source: string): Plan {
   return isAccounts ? plan : { ...plan, source };
 }
 
-/** The upstream table that `feed` or `feed.journal` stands for; null for any other name. */
+/** Returns the upstream table that `feed` or `feed.journal` refers to; null for any other name. */
 export function sourceNamed(view: ViewName): string | null {
   if (view === SOURCE) return ACCOUNTS.name;
   return databaseOf(view) === SOURCE ? qualified(view.slice(SOURCE.length + 1)) : null;
@@ -64,7 +64,7 @@ function asItIs({ name, type }: Column, of: number): Plan['columns'][number] {
   return { name, type, fn: 'value', of };
 }
 
-/** A new view among `others`, in a cluster of so many compute nodes. */
+/** Validates and plans a new view, given the `others` that exist and the number of compute nodes. */
 export function define(
   spec: ViewSpec,
   others: readonly Definition[],

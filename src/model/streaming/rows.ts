@@ -14,15 +14,15 @@ export interface StreamRow {
   readonly policy: Policy;
   readonly processes: readonly { readonly id: ProcessId; readonly health: ProcessHealth }[];
   readonly views: readonly ViewRow[];
-  /** The newest one. */
+  /** The answer to the latest SQL statement. */
   readonly answer: SqlAnswer | null;
-  /** The statement that the session is busy with, '' when it is free. */
+  /** The statement that the SQL session is executing; '' if it is idle. */
   readonly running: string;
-  /** Of a cluster that is alone. */
+  /** One account's balance at each stage of the pipeline. Only if this is the run's sole streaming cluster. */
   readonly way: RowWay | null;
 }
 
-/** The balance of one account, from the client's commit to what a query of a table reads. */
+/** One account's balance at each stage, from the client's commit in TiKV to what a query of the streaming table reads. */
 export interface RowWay {
   readonly account: number;
   readonly table: ViewName;
@@ -36,42 +36,45 @@ export interface ViewRow {
   readonly name: ViewName;
   readonly sql: string;
   readonly process: ProcessId;
-  /** The number of the dropped node that it was on before. */
+  /** The number of the dropped compute node that ran the view before. */
   readonly movedFrom?: number;
   readonly rowUs: number;
-  /** Views of one graph are published together. */
+  /** The view's dataflow graph. Views of one graph are published together. */
   readonly graph: string;
   readonly state: 'running' | 'restarting' | 'creating' | 'catching-up' | 'truncated';
-  /** No actor runs it, whatever meta believes. */
+  /** True if no actor runs the view, whatever the meta node believes. */
   readonly lacksActor?: true;
   readonly committed: Epoch;
   /** The oldest epoch that a query can read. */
   readonly safe: Epoch;
-  /** Barriers that it has passed and reported, and that are not committed. */
+  /** The number of barriers that the view has passed and reported, but that are not committed. */
   readonly ready: number;
   readonly rows: number;
-  /** How old what a query would read is; null while it can read nothing. */
+  /** The age of the data that a query of the view would read; null while it can read nothing. */
   readonly ageUs: number | null;
-  /** What it waits for inside its cluster; empty while it is on time. */
+  /** What the view waits for inside its cluster; empty while it is on time. */
   readonly heldBy: readonly ViewHeld[];
-  /** As in the outcome; absent while it is on time. */
+  /** Why the view is late, as in the outcome; absent while it is on time. */
   readonly cause?: Cause;
   readonly logBytes: number;
   readonly logFor: readonly ViewName[];
   readonly inputs: readonly PipeRow[];
-  /** At most eight, oldest first. Views that get the same barriers have the same ones, as far as their own leave room. */
+  /** Up to eight of the view's epochs, oldest first. Views that get the same barriers list the same epochs, as far as their own leave room. */
   readonly epochs: readonly EpochCell[];
 }
 
 export interface EpochCell {
   readonly epoch: Epoch;
-  /** `logged`: committed, and kept for a reader. `ready`: finished, but not committed. `waits`: its barrier is queued in front of the view. */
+  /**
+   * The epoch's state. `logged`: committed, and kept for a reader. `ready`: finished, but not committed. `waits`: its barrier is queued
+   * before the view.
+   */
   readonly state: 'committed' | 'logged' | 'ready' | 'waits' | 'none';
-  /** Epochs between the one before and this one are left out. */
+  /** True if epochs between the previous cell and this one are omitted. */
   readonly followsGap: boolean;
 }
 
-/** What waits in front of an actor. */
+/** The rows and barriers queued on one input of a view's actor. */
 export interface PipeRow {
   readonly from: ViewName;
   readonly kind: 'feed' | 'channel' | 'log';
@@ -85,9 +88,9 @@ export interface SqlAnswer {
   readonly ok: boolean;
   readonly says: SqlOutcome;
   readonly columns: readonly string[];
-  /** The first ones. */
+  /** The first rows of the result. */
   readonly rows: readonly Row[];
-  /** Only of a query: the epoch at which it read each view. */
+  /** For a query, the epoch at which it read each view. */
   readonly read?: readonly (readonly [ViewName, Epoch])[];
 }
 
@@ -96,9 +99,9 @@ export interface StreamReport {
   readonly id: string;
   readonly scope: Scope;
   readonly barrierRpc: BarrierRpc;
-  /** From the injection of a barrier until meta has collected it. */
+  /** The time from the injection of a barrier until the meta node has collected it. */
   readonly barrierMs: { readonly p50: number; readonly p99: number } | null;
-  /** Barriers that meta still awaits, which `barrierMs` leaves out; null without one. */
+  /** The barriers that the meta node still awaits, which `barrierMs` leaves out; null if there are none. */
   readonly openBarriers: { readonly count: number; readonly oldestMs: number } | null;
   readonly views: readonly {
     readonly name: ViewName;
@@ -106,23 +109,23 @@ export interface StreamReport {
     readonly state: ViewRow['state'];
     readonly committedEpoch: Epoch | null;
     readonly safeEpoch: Epoch | null;
-    /** Now minus the moment when the newest change that a query sees stood in the changefeed, with its watermark. */
+    /** The view's lag: the time since the newest change that a query sees was in the changefeed, together with its watermark. */
     readonly lagMs: { readonly p50: number; readonly p99: number } | null;
-    /** How old that watermark was by then, median: the changefeed's share. */
+    /** The changefeed's share of the delay: the median age of a watermark when it appeared in the changefeed. */
     readonly feedLagMs: number | null;
-    /** Why it is late at the end of the run. */
+    /** Why the view is late at the end of the run. */
     readonly heldBy: string | null;
   }[];
   readonly restarts: readonly {
     readonly cause: RestartCause;
     readonly atMs: number;
-    /** Until all of them ran again; null while one does not. */
+    /** The time until all affected views ran again; null while one does not. */
     readonly tookMs: number | null;
     readonly affected: readonly ViewName[];
-    /** Those of them that are not back. */
+    /** The affected views that are not running again yet. */
     readonly waiting: readonly ViewName[];
   }[];
-  /** The most at any time. */
+  /** The peak size of the views' change logs. */
   readonly logKeptBytes: number;
   /** Rows that actors had processed and not committed when they were restarted. */
   readonly rowsRepeated: number;

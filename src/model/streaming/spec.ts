@@ -3,17 +3,17 @@ import type { Cell } from '../table-row.ts';
 import { US_PER_MS, US_PER_S } from '../time.ts';
 import type { Ts } from '../ts.ts';
 
-/** The nouns of a streaming database (docs/protocols/streaming.md). */
+/** The types and settings of a streaming database (docs/protocols/streaming.md). */
 
-/** `rich` in the default database, `audit.rich` in another. */
+/** A materialized view's name: `rich` in the default database, `audit.rich` in another. */
 export type ViewName = string;
-/** Whole milliseconds of meta's clock, rising; 0 is none. */
+/** A barrier's epoch: whole milliseconds of the meta node's clock, always increasing; 0 means none. */
 export type Epoch = number;
 export type Row = readonly Cell[];
 
 /**
- * How far a view has read the changefeed, for each of its inputs: a watermark where the input is the changefeed, else the position of the view
- * that it reads. Null: it has read nothing of that view.
+ * How far a view has read the changefeed through each input: a watermark if the input is the changefeed, otherwise the position of the
+ * input view. Null if it has read nothing of that view.
  */
 export type Position = readonly (Ts | Position | null)[];
 
@@ -21,7 +21,7 @@ export type Position = readonly (Ts | Position | null)[];
 export const SCOPES = ['global', 'database', 'connected', 'view'] as const;
 export type Scope = (typeof SCOPES)[number];
 
-/** How meta injects and collects barriers: over one long-lived stream to each node, or by two calls for each barrier. */
+/** How the meta node injects and collects barriers: over one long-lived stream to each node, or by two calls for each barrier. */
 export const BARRIER_RPCS = ['stream', 'unary'] as const;
 export type BarrierRpc = (typeof BARRIER_RPCS)[number];
 
@@ -69,26 +69,26 @@ export interface SystemParams {
 export interface ViewSpec {
   /** The view's name: `rich` in the default database, `audit.rich` in another. */
   readonly name: string;
-  /** The query that defines it. */
+  /** The query that defines the view. */
   readonly sql: string;
-  /** The compute node that runs it, counted from 1. */
+  /** The compute node that runs the view, counted from 1. */
   readonly node: number;
-  /** How long it takes for one changed row. */
+  /** How long the view takes to process one changed row. */
   readonly rowUs: number;
 }
 
 export interface StreamingSpec extends SystemParams {
   /** The streaming database's name in actions and reports. */
   readonly id: string;
-  /** The id of the changefeed whose topic it reads. */
+  /** The id of the changefeed whose topic the database reads. */
   readonly changefeed: ChangefeedId;
-  /** How many compute nodes run its views. */
+  /** How many compute nodes run the database's views. */
   readonly computeNodes: number;
   /** After this long without a heartbeat, meta drops a compute node and moves its views. RisingWave: `max_heartbeat_interval_secs`. */
   readonly nodeTimeoutUs: number;
   /**
-   * How its meta node injects and collects barriers. `stream`: over one long-lived stream to each node. `unary`: by two calls
-   * for each barrier.
+   * How the meta node injects and collects barriers. `stream`: over one long-lived stream to each node. `unary`: by two calls for each
+   * barrier.
    */
   readonly barrierRpc: BarrierRpc;
   /** Rows that a channel takes before its sender stops. */
@@ -105,7 +105,7 @@ export interface StreamingSpec extends SystemParams {
   readonly storeUs: number;
   /** How long a commit takes. Network and disk come on top. */
   readonly commitUs: number;
-  /** Its materialized views, each after those that it reads. */
+  /** The database's materialized views, each after those that it reads. */
   readonly views: readonly ViewSpec[];
 }
 
@@ -137,11 +137,11 @@ export const STREAM_LIMITS = {
   clusters: 4,
   nodes: 8,
   views: 16,
-  /** Of one view, and of one answer. */
+  /** The most rows in one view, and in one query result. */
   rows: 10_000,
-  /** Rows of one side of a join times those of the other. */
+  /** The most row pairs in a join: the rows of one side times those of the other. */
   pairs: 2_000_000,
-  /** Paths from the changefeed to one view: joins of joins double them. */
+  /** The most paths from the changefeed to one view: joins of joins double them. */
   paths: 16,
   rowUs: 10 * US_PER_S,
   intervalMinMs: 50,
@@ -149,7 +149,7 @@ export const STREAM_LIMITS = {
   count: 10_000,
 } as const;
 
-/** The accounts in the topic, as a definition names them. Another table is `feed.journal`. */
+/** The name by which a view's SQL refers to the accounts table in the changefeed. Another table is `feed.journal`. */
 export const SOURCE = 'feed';
 export const DEFAULT_DATABASE = 'bank';
 

@@ -13,14 +13,14 @@ import {
 } from './spec.ts';
 import type { Epoch, Policy, SystemParams, ViewName, ViewSpec } from './spec.ts';
 
-/** The SQL of the streaming database, from text to syntax (docs/protocols/streaming.md has the grammar). */
+/** The parser for the streaming database's SQL (docs/protocols/streaming.md has the grammar). */
 
 const COMPARISONS = ['=', '<>', '!=', '<', '<=', '>', '>='] as const;
 export type Comparison = (typeof COMPARISONS)[number];
 
-/** Columns stand as they were written: `balance`, `a.balance`. */
+/** A parsed SELECT. Columns are kept as they were written: `balance`, `a.balance`. */
 export interface Select {
-  /** Empty for `*`. The column of `count(*)` is ''. */
+  /** The selected columns and aggregates; empty for `*`. The column of `count(*)` is ''. */
   readonly items: readonly {
     readonly fn: 'value' | 'count' | 'sum';
     readonly column: string;
@@ -36,7 +36,7 @@ export interface Select {
   readonly groupBy: readonly string[];
 }
 
-/** What meta carries out. */
+/** A SQL statement that the meta node executes. */
 export type SystemStatement =
   | { readonly is: 'create'; readonly view: ViewSpec }
   | { readonly is: 'drop'; readonly view: ViewName; readonly cascade: boolean }
@@ -47,7 +47,7 @@ export type SystemStatement =
 export type SqlStatement =
   | SystemStatement
   | { readonly is: 'select'; readonly select: Select }
-  /** `epoch` 0 pins the newest one that all views have. */
+  /** Sets the query policy or epoch. An `epoch` of 0 pins the newest one that all views have. */
   | { readonly is: 'set'; readonly policy: Policy; readonly epoch: Epoch }
   | { readonly is: 'jobs' };
 
@@ -55,7 +55,7 @@ export function parseSql(text: string): Result<SqlStatement, SqlError> {
   return parsed(text, (parser) => parser.statement());
 }
 
-/** Names without a database are those of `database`. */
+/** Parses a SELECT. View names without a database belong to `database`. */
 export function parseSelect(text: string, database: string): Result<Select, SqlError> {
   return parsed(text, (parser) => parser.select(database));
 }
@@ -64,7 +64,7 @@ export function parseViewName(text: string): Result<ViewName, SqlError> {
   return parsed(text, (parser) => parser.viewName(DEFAULT_DATABASE));
 }
 
-/** Ends the reading of a statement from however deep. */
+/** Thrown to abort the parsing or planning of a SQL statement from any depth. */
 export class Rejected extends Error {
   constructor(readonly says: SqlError) {
     super(says[0]);
@@ -90,7 +90,7 @@ function parsed<T>(text: string, read: (parser: Parser) => T): Result<T, SqlErro
 }
 
 const TOKEN = /[a-z_]\w*|-?\d+|'[^']*'|<>|!=|<=|>=|\S/gi;
-/** With those of SQL that is not understood: `a LEFT JOIN b` must not pass as an inner join with the alias `left`. */
+/** Reserved words, including those of unsupported SQL: `a LEFT JOIN b` must not parse as an inner join with the alias `left`. */
 const RESERVED =
   /^(?:select|from|join|on|where|and|or|not|group|by|as|with|inner|left|right|full|cross|natural|order|limit|having|union|distinct)$/;
 

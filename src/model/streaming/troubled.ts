@@ -5,8 +5,8 @@ import type { ViewRow } from './rows.ts';
 type PlacedView = Pick<ViewRow, 'name' | 'process' | 'movedFrom'>;
 
 /**
- * The views that commands have hit directly by `at`: slowed, failed, or on a node that was stopped. They are late under any design,
- * so designs are compared by the others. A node that has all views sets none apart.
+ * Returns the views that commands have directly affected by `at`: slowed, failed, or on a stopped node. These are late under any design, so
+ * designs are compared by the other views. A stopped node that has all views is not counted.
  */
 export function troubledViews<V extends PlacedView>(
   views: readonly V[],

@@ -1,4 +1,4 @@
-/** Counts and durations as a sentence has them. */
+/** Formats counts, durations and sizes for English sentences. */
 
 export function grouped(count: number): string {
   return String(count).replaceAll(/\B(?=(\d{3})+$)/g, ',');
@@ -10,12 +10,12 @@ export function counted(count: number, noun: string): string {
 
 const SMALL = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-/** Small numbers are words. */
+/** Spells a count below ten as a word, and formats a larger one in digits. */
 export function spelled(count: number): string {
   return SMALL[count] ?? grouped(count);
 }
 
-/** `4.3 ms`, `86 ms`, `0.5 s`, `9.9 s`, `60 s`, `59 min`. */
+/** Formats a duration in ms for a sentence: `4.3 ms`, `86 ms`, `0.5 s`, `9.9 s`, `60 s`, `59 min`. */
 export function span(ms: number): string {
   if (ms === 0) return '0 s';
   if (ms < 10) return `${ms.toFixed(1)} ms`;
@@ -24,12 +24,12 @@ export function span(ms: number): string {
   return `${(ms / 1_000).toFixed(1).replace(/(?<=\d\d)\.0$/, '')} s`;
 }
 
-/** As it was set, without rounding: `200 ms`, `1.5 s`, `5 s`. */
+/** Formats a configured staleness without rounding: `200 ms`, `1.5 s`, `5 s`. */
 export function staleness(us: number): string {
   return us < 1_000_000 ? `${us / 1_000} ms` : `${us / 1_000_000} s`;
 }
 
-/** `0.3 kB`, `16 kB`. */
+/** Formats bytes as kilobytes: `0.3 kB`, `16 kB`. */
 export function kilobytes(bytes: number): string {
   return `${bytes < 10_000 ? (bytes / 1_000).toFixed(1) : grouped(Math.round(bytes / 1_000))} kB`;
 }

@@ -6,25 +6,25 @@ import type { CommitProtocol } from '../txn.ts';
 import type { NoTimestamp } from './servers.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
-/** Why an operation of a client was tried again, or given up. Errors of the real system keep their names. */
+/** Messages for why a client's operation was retried or given up. Errors of the real system keep their names. */
 export type FailureSentences = {
   'failure.timed-out': [];
   'failure.connection-lost': [];
   'failure.no-route': [];
   'failure.no-replica': [];
   'failure.no-timestamp': [];
-  /** The operation ended before this call did. */
+  /** The call was cancelled, because its operation ended first. */
   'failure.cancelled': [];
-  /** Sent later: other calls go first. */
+  /** The call is sent later, because other calls go first. */
   'failure.held-back': [];
-  /** The application asked for it. */
+  /** The application asked for the rollback. */
   'failure.rolled-back': [];
-  /** A name alone, such as `NotLeader`. */
+  /** An error given only by its name, such as `NotLeader`. */
   'failure.error': [name: string];
-  /** The name of an error that came for a write which may be committed all the same. */
+  /** The name of an error for a write that may be committed nevertheless. */
   'failure.undetermined': [name: string];
 
-  // In full, for the person who typed the operation.
+  // Errors with their details, for the user who typed the operation.
   'failure.not-leader': [region: RegionId, leader: StoreId];
   'failure.epoch-not-match': [regions: readonly VersionStatement[]];
   'failure.region-not-found': [region: RegionId];
@@ -38,7 +38,7 @@ export type FailureSentences = {
   'failure.max-ts-not-synced': [];
   'failure.gc-too-early': [safePoint: Ts];
   'failure.read-index-not-ready': [];
-  /** `safeTs` 0: the replica has none. */
+  /** `safeTs` is 0 if the replica has no safe ts. */
   'failure.data-is-not-ready': [safeTs: Ts];
   'failure.safe-point-unknown': [];
   'failure.no-such-store': [store: StoreId];
@@ -50,18 +50,18 @@ export type FailureSentences = {
 
 type VersionSentences = { 'region.at-version': [region: RegionId, version: number] };
 
-/** Why a store has no time for a request. */
+/** Messages for why a store rejects a request as busy. */
 export type BusySentences = {
   'busy.timestamps-used-up': [];
   'busy.no-timestamps': [why: NoTimestamp];
   'busy.clock-not-set': [];
 };
 
-/** What the console answers to a typed operation. `found` are as many rows as fit; `more` is 1 where there are others. */
+/** Messages with which the console answers a typed operation. `found` has as many rows as fit; `more` is 1 if there are others. */
 export type AnswerSentences = {
   'answer.written': [ts: Ts];
   'answer.read': [value: string, ts: Ts];
-  /** At `ts` it was deleted, or has expired; 0: it never was there. */
+  /** `ts` is when the key was deleted, or the version that has expired; 0 if the key never existed. */
   'answer.not-found': [ts: Ts];
   'answer.served': [value: string | null, readTs: Ts, store: StoreId, way: ReadWay];
   'answer.swapped': [ts: Ts];
@@ -88,7 +88,7 @@ type RowSentences = {
   'row.key': [key: string];
 };
 
-/** What a transaction of a workload is to do. */
+/** Messages that describe the purpose of a workload's transaction. */
 export type PurposeSentences = {
   'append.steps': [reads: number, appends: number];
   'bank.open': [];
@@ -130,7 +130,10 @@ export const PROTOCOLS: Readonly<Record<CommitProtocol, string>> = {
   twoPc: 'two-phase commit',
 };
 
-/** The answers that name a version. The command line prints it as a number, and the page as any other timestamp. */
+/**
+ * Returns the English answers that name a version, formatted with `spell`. The command line prints a version as a number, and the page like
+ * any other timestamp.
+ */
 export function versionWords(spell: (ts: Ts) => string) {
   return {
     'answer.written': (ts) => `ok, version ${spell(ts)}`,

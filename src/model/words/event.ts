@@ -2,7 +2,7 @@ import type { EventOf, TraceEvent, TraceKind } from '../trace.ts';
 import { isStatement, put, putChain } from './statement.ts';
 import type { AnyStatement, Vocabulary, Worded } from './statement.ts';
 
-/** An event as it is printed: its statements in words, and what it `says` as `words`. */
+/** A trace event as it is printed: its statements are formatted as text, and `says` is renamed to `words`. */
 export type WordedEvent<K extends TraceKind = TraceKind> = {
   [E in K]: {
     readonly [
@@ -11,14 +11,14 @@ export type WordedEvent<K extends TraceKind = TraceKind> = {
   };
 }[K];
 
-/** Fields that hold statements. Others may hold lists of keys, which look like one. */
+/** The event fields that hold statements. Other fields may hold lists of keys, which look like statements. */
 type StatedField = {
   [K in TraceKind]: {
     [F in keyof EventOf<K>]-?: EventOf<K>[F] extends AnyStatement | readonly AnyStatement[] ? F : never;
   }[keyof EventOf<K>];
 }[TraceKind];
 
-/** Each with the name that it is printed under. */
+/** Maps each event field that holds a statement to the name under which it is printed. */
 const STATED: Readonly<Record<StatedField, string>> = {
   says: 'words',
   given: 'given',

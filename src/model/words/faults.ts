@@ -3,10 +3,10 @@ import type { TargetErrorId, WriteRefusal } from '../target-errors.ts';
 import { formatDuration } from '../time.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
-/** `both` ways, or `one`: only from the first end to the other. */
+/** The directions of a link that a fault affects: `both`, or `one`, from the first end to the other. */
 export type Ways = 'both' | 'one';
 
-/** What a fault does. An end of a link is a process, or a zone as `az:az-1`. */
+/** Messages that describe faults. An end of a link is a process, or a zone written as `az:az-1`. */
 export type FaultSentences = {
   'fault.zone-cut-off': [az: ZoneId];
   'fault.link-cut': [from: string, to: string, ways: Ways];
@@ -15,9 +15,9 @@ export type FaultSentences = {
   'fault.disk-slow': [process: ProcessId, addUs: number, io?: 'all'];
   'fault.disk-lies': [process: ProcessId];
   'fault.disk-stalled': [process: ProcessId, io?: 'all'];
-  /** `offsetUs` is how far it is ahead. */
+  /** `offsetUs` is how far the clock is ahead. */
   'fault.clock-skewed': [process: ProcessId, offsetUs: number, driftPpm: number];
-  /** Region 0: for all of them. */
+  /** `region` is 0 if the worker stalls for all Regions. */
   'fault.worker-stalled': [process: ProcessId, lane: string, region: RegionId];
   'fault.target-error': [
     process: ProcessId,
@@ -59,7 +59,7 @@ export const faultWords: WordsFor<FaultSentences> = {
     `${process} answers ${percent === 100 ? '' : `${percent} % of `}${WRITES[on]}${aboveBytes === 0 ? '' : ` above ${aboveBytes} bytes`} with the error “${error}”`,
 };
 
-/** `store-1 → zone az-2` or `store-1 ↔ zone az-2`. */
+/** Formats a link: `store-1 → zone az-2` or `store-1 ↔ zone az-2`. */
 function link(from: string, to: string, ways: Ways): string {
   return `${place(from)} ${ways === 'one' ? '→' : '↔'} ${place(to)}`;
 }

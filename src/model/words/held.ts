@@ -6,8 +6,8 @@ import type { SinkError } from './servers.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
 /**
- * What holds a resolved ts or a checkpoint back. `…Us` is how long that has lasted; `stillUs` how long the resolved ts has not
- * risen, 0 when that is not long.
+ * Messages for what holds a resolved ts or a checkpoint back. A `…Us` parameter is how long that has lasted; `stillUs` is how long the
+ * resolved ts has not risen, or 0 if that is not long.
  */
 export type HeldSentences = {
   'held.no-leader': [];
@@ -22,12 +22,12 @@ export type HeldSentences = {
   'held.feed-congested': [messages: number, capture: CaptureId, stillUs: number];
   'held.endpoint-busy': [tasks: number, stillUs: number];
 
-  // Only a safe ts has these.
+  // Reasons that apply only to a safe ts.
   'held.index-not-applied': [index: number, applied: number];
   'held.no-word-from-leader': [];
   'held.merge-source': [];
 
-  // From the checkpoint of a changefeed down.
+  // Reasons that hold a changefeed's checkpoint back, from the outermost inward.
   'held.no-owner': [];
   'held.changefeed-stands-still': [state: string];
   'held.captures-have-not-reported': [];

@@ -34,7 +34,7 @@ import type { WorkloadSentences } from './workloads.ts';
 import { streamWords } from './streaming.ts';
 import type { StreamSentences } from './streaming.ts';
 
-/** Everything that the engine can say. */
+/** Every message that the engine can produce, with its parameters. */
 export type Sentences = HeldSentences &
   CauseSentences &
   ActionSentences &
@@ -59,12 +59,15 @@ type Parameterless = {
   [K in keyof Sentences]: Sentences[K] extends readonly [] ? K : never;
 }[keyof Sentences];
 
-/** Those without parameters share one member of the union, because the compiler cannot reduce a union of over 1,000. */
+/**
+ * A message id followed by its parameters. All ids without parameters share one member of the union, because the compiler cannot reduce a
+ * union of over 1,000.
+ */
 export type Statement = readonly [Parameterless] | StatementOf<Omit<Sentences, Parameterless>>;
 /** A statement, or a text that is the same in every language. */
 export type Phrase = string | Statement;
 
-/** English for all of it. */
+/** The English text of every message. */
 export const english: WordsFor<Sentences> = {
   ...heldWords,
   ...rootWords,

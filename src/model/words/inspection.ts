@@ -3,7 +3,7 @@ import { serverKind } from '../servers.ts';
 import type { ProcessKind } from '../servers.ts';
 import type { SentencesOf } from './statement.ts';
 
-/** The inspector's fixed words: the names of groups and facts, and values such as "yes". */
+/** The inspector's fixed labels: the names of groups and facts, and values such as "yes". */
 const LABELS = {
   acked: 'acknowledged',
   afterATimeout: 'after a timeout',
@@ -225,7 +225,10 @@ const NO_RELAY = {
 
 const range = (from: number, to: number): string => (from === to ? `${from}` : `${from} to ${to}`);
 
-/** Scripts get this English from `inspect()` and look facts up by it, so it is an interface: add to it, but do not reword it. */
+/**
+ * The inspector's English text. Scripts get it from `inspect()` and look facts up by it, so it is an interface: add to it, but do not
+ * reword it.
+ */
 export const inspectionWords = {
   'inspect.label': (id: Label) => LABELS[id],
   'inspect.verbatim': (text: string) => text,

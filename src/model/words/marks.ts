@@ -4,7 +4,7 @@ import type { RefusalStatement } from './refusals.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 import type { ViolationStatement } from './violations/index.ts';
 
-/** What only a mark on the time line says; the log tells it in full. */
+/** Messages that only marks on the timeline use. The log has a fuller description. */
 export type MarkSentences = {
   'mark.healed': [fault: FaultStatement];
   'mark.drained': [];

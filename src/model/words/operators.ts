@@ -3,7 +3,7 @@ import type { ActionStatement } from '../actions/index.ts';
 import type { RefusalStatement } from './refusals.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
-/** What PD's operators do by PD's own initiative, and why operators are cancelled. */
+/** Messages for the operators that PD creates on its own initiative. */
 export type OperatorSentences = {
   'operator.balance-leaders': [region: RegionId, from: StoreId, to: StoreId];
   'operator.balance-replicas': [region: RegionId, from: StoreId, to: StoreId];
@@ -27,7 +27,7 @@ export type OperatorSentences = {
   'operator.leave-joint-state': [region: RegionId];
 };
 
-/** How unsafe recovery goes on. Stores and Regions are lists with commas. */
+/** Messages for the progress of unsafe recovery. Stores and Regions are comma-separated lists. */
 export type RecoverySentences = {
   'recovery.begun': [stores: string];
   'recovery.forced': [regions: string];
@@ -55,7 +55,7 @@ export type CancelSentences = {
   'cancel.peer-replaced': [];
   'cancel.merge-rolled-back': [];
 
-  // What the leader of the Region answers.
+  // Reasons with which the Region's leader refuses an operator's step.
   'cancel.not-leader': [];
   'cancel.merging': [];
   'cancel.not-adjacent': [];
@@ -76,7 +76,7 @@ export type CancelSentences = {
   'cancel.already-voter': [peer: PeerId];
   'cancel.no-voter': [peer: PeerId];
   'cancel.no-voter-left': [];
-  /** After the change most voters could not answer, or not without a snapshot. */
+  /** The change is refused because afterwards most voters could not answer, or not without a snapshot. */
   'cancel.voters-silent': [];
   'cancel.voters-need-snapshot': [];
   'cancel.not-caught-up': [peer: PeerId];
@@ -87,9 +87,9 @@ export type CancelSentences = {
   'cancel.proposal-dropped': [];
 };
 
-/** Of what a person asked PD for, and of what it does by itself. */
+/** Describes a PD operator: one that a user requested, or one that PD created itself. */
 export type OperatorStatement = StatementOf<OperatorSentences> | ActionStatement;
-/** What a store answers. */
+/** A store's reason for refusing a step of a PD operator. */
 export type StepFailure = StatementOf<CancelSentences>;
 export type CancelStatement = StepFailure | RefusalStatement;
 

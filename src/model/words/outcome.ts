@@ -16,7 +16,7 @@ type ReasonSentences = {
   'delivery.source-unreadable': [changefeed: string];
 };
 
-/** Why a changefeed or a view does not follow. */
+/** Why a changefeed or a view is not keeping up. */
 export type DeliveryReason = StatementOf<ReasonSentences> | ChangefeedStateReason | ViewHeld;
 
 type NameSentences = {
@@ -25,13 +25,13 @@ type NameSentences = {
 };
 export type DeliveryName = StatementOf<NameSentences>;
 
-/** Clauses about what differs for a reader, with the figure of the run that is told first. */
+/** Clauses that compare a reader's metric in two runs. `figure` is the value in the run that is described first. */
 type ReaderSentences = {
   [Figure in ReaderFigure as `effect.${Figure}`]: [reader: string, figure: number, other: number];
 };
 export type ReaderClause = StatementOf<ReaderSentences>;
 
-/** Their ids, or in a sampled cluster only how many real Regions they stand for. */
+/** The Regions that a sentence names: their ids, or for a sampled cluster only the number of real Regions that they represent. */
 export type NamedRegions = readonly RegionId[] | number;
 
 /** Whole sentences about an outcome; `tell-outcome.ts` chooses them. Times are in ms, and no Regions means all keys. */
@@ -93,7 +93,7 @@ export function countOfRegions(regions: NamedRegions): number {
   return typeof regions === 'number' ? regions : regions.length;
 }
 
-/** `Region 2`, `Regions 1 and 4`, `12 Regions`. */
+/** Formats Regions for a sentence: `Region 2`, `Regions 1 and 4`, `12 Regions`. */
 export function regionsNamed(regions: NamedRegions): string {
   if (typeof regions === 'number' || regions.length > REGIONS_NAMED_MAX)
     return counted(countOfRegions(regions), 'Region');

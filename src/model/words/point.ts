@@ -1,10 +1,13 @@
-/** What a trade-off or one of its points says beyond an outcome. They are no statements, since that union is as large as TypeScript allows. */
+/**
+ * A note on a trade-off or one of its points, in addition to the outcome. It is not a `Statement`, since that union is as large as
+ * TypeScript allows.
+ */
 export interface PointNote {
   readonly is: keyof typeof pointWords;
   readonly about: string;
 }
 
-/** `id` names a changefeed or a view; '' stands for the recovery point. */
+/** Names the checkpoint of the changefeed or view `id`, or the recovery point if `id` is ''. */
 const progressOf = (id: string) => (id === '' ? 'The recovery point' : `The checkpoint of ${id}`);
 
 export const pointWords = {
@@ -33,7 +36,7 @@ export const pointWords = {
     'Where the leader lease would outlast the election timeout, it is cut to 90 % of it.',
 };
 
-/** For each kind of `Flatness`. */
+/** The English text for each kind of `Flatness`. */
 export const flatWords = {
   unmeasured: 'Neither figure was measured in these runs.',
   identical: 'These runs are identical: the setting never came into play here.',

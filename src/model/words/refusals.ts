@@ -5,7 +5,7 @@ import type { OperatorStatement } from './operators.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 import type { SqlErrors, StreamRefusals } from './streaming.ts';
 
-/** Why an action is impossible. `all` lists what there is instead, with commas. */
+/** Messages for why an action is impossible. `all` lists the valid alternatives, separated by commas. */
 export type RefusalSentences = {
   'no.etcd-process': [members: string];
   'no.process': [process: ProcessId, all: string];
@@ -75,7 +75,7 @@ export type RefusalSentences = {
   'no.account': [account: number, all: string];
   'no.txn-transfer': [];
   'no.txn-same-account': [account: number];
-  /** `all` is '' where there is none. */
+  /** `all` is '' if the scenario has no readers. */
   'no.reader': [reader: string, all: string];
   'no.record-key': [key: string];
   'no.read-policy': [];
@@ -117,7 +117,7 @@ export type RefusalSentences = {
   'no.capture-drained': [process: ProcessId];
   'no.spans-in-state': [changefeed: ChangefeedId, state: string];
 
-  // Why an order that was accepted has not taken effect.
+  // Reasons why an accepted order has not taken effect.
   'no.done-by-owner': [];
   'no.saved-by-etcd': [];
   'no.saved-by-pd': [];
@@ -129,7 +129,7 @@ export type RefusalSentences = {
   'no.answer-before-crash': [process: ProcessId];
 
   'no.downstream': [];
-  /** `problem` is what the product answers. */
+  /** `problem` is the real product's error message. */
   'no.sink': [problem: string];
   'no.changefeed': [changefeed: ChangefeedId];
   'no.changefeed-twice': [changefeed: ChangefeedId];
@@ -184,7 +184,7 @@ export type RefusalSentences = {
   'no.fault-value-like': [kind: string, name: string, expected: ExpectationStatement, got: string];
 };
 
-/** What a parameter of a fault may be. */
+/** Messages that say which values a fault's parameter accepts. */
 export type ExpectationSentences = {
   'expected.zone': [];
   'expected.process': [];

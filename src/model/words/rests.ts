@@ -2,7 +2,7 @@ import type { RegionId, StoreId } from '../ids.ts';
 import { formatDuration } from '../time.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
-/** Why PD leaves things as they are. Sizes are in MiB, as PD counts them: an empty Region has 1. */
+/** Messages for why a PD scheduler or checker does nothing. Sizes are in MiB, as PD counts them: an empty Region has 1. */
 export type RestSentences = {
   'rest.off': [name: string];
   'rest.busy': [region: RegionId];
@@ -10,7 +10,7 @@ export type RestSentences = {
   'rest.nothing-wrong': [];
   'rest.not-prepared': [heard: number, regions: number];
 
-  // Balance.
+  // Reasons for not balancing.
   'rest.one-store': [];
   'rest.leaders-even': [most: StoreId, count: number, least: StoreId, others: number, tolerance: number];
   'rest.sizes-even': [most: StoreId, size: number, least: StoreId, others: number, tolerance: number];
@@ -19,7 +19,7 @@ export type RestSentences = {
   'rest.no-hot-region': [];
   'rest.hot-even': [];
 
-  // Replicas.
+  // Reasons for not changing replicas.
   'rest.no-leader': [region: RegionId];
   'rest.joint-state': [region: RegionId];
   'rest.learner-behind': [region: RegionId, store: StoreId];
@@ -30,7 +30,7 @@ export type RestSentences = {
   'rest.no-store': [region: RegionId];
   'rest.low-space': [region: RegionId, store: StoreId];
 
-  // Merges.
+  // Reasons for not merging.
   'rest.pd-started': [leftUs: number];
   'rest.split-lately': [region: RegionId, leftUs: number];
   'rest.too-large': [region: RegionId, size: number, keys: number];
@@ -47,7 +47,7 @@ export type RestSentences = {
   'rest.target-too-large': [region: RegionId, size: number];
   'rest.split-again': [region: RegionId, size: number];
 
-  // Stores without leaders.
+  // Reasons for not evicting leaders from a store.
   'rest.no-leaders-left': [store: StoreId];
   'rest.no-heir': [region: RegionId];
   'rest.no-slow-store': [];

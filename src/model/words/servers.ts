@@ -10,7 +10,7 @@ export type LossSentences = {
   'loss.sender-down': [];
   'loss.receiver-restarted': [];
   'loss.receiver-down': [];
-  /** An earlier message of the connection was lost: nothing behind it arrives. */
+  /** An earlier message of the connection was lost, so no later one arrives. */
   'loss.connection-stalled': [];
   'loss.connection-broken': [];
   'loss.on-the-way': [];
@@ -28,7 +28,7 @@ export type PeerGoneSentences = {
   'gone.given-up': [];
 };
 
-/** Why a member of PD leads no longer. */
+/** Messages for why PD's leader stepped down. */
 export type StepDownSentences = {
   'pd.resigned': [];
   'pd.lease-expired': [];
@@ -44,14 +44,14 @@ export type NoTimestampSentences = {
   'tso.not-leader': [];
   'tso.clock-overflow': [];
   'tso.too-many': [count: number];
-  /** The batch begins before the end of the newest cached one. */
+  /** The new batch of timestamps begins before the end of the newest cached batch. */
   'tso.fell-back': [];
 };
 
-/** What a sink failed with. */
+/** Messages for the errors with which a sink fails. */
 export type SinkErrorSentences = {
   'sink.no-answer': [];
-  /** As the product calls it. */
+  /** An error under its name in the real product. */
   'sink.error': [name: string];
 };
 

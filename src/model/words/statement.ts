@@ -1,35 +1,35 @@
 /**
- * What the engine says, as data: the name of a sentence and what it speaks of. It is hashed, kept and sent like any other list,
- * and each language makes its own words of it.
+ * A message of the engine, as data: its id followed by its parameters. It is hashed, stored and sent like any other list, and each language
+ * formats it as its own text.
  *
- *     ['held.memory-lock', 'k7', 4, 2, 1200]
- *         ├─ English ─▶ memory lock of key "k7" in Region 4 on store 2, in flight for 1.20 ms
- *         └─ 中文 ─────▶ store 2 上 Region 4 中 key "k7" 的内存锁，已持有 1.20 ms
+ *    ['held.memory-lock', 'k7', 4, 2, 1200]
+ *        ├─ English ─▶ memory lock of key "k7" in Region 4 on store 2, in flight for 1.20 ms
+ *        └─ 中文 ─────▶ store 2 上 Region 4 中 key "k7" 的内存锁，已持有 1.20 ms
  *
- * `M` lists the sentences of an area with their parameters: numbers, strings, null, other statements, and lists of these.
+ * `M` lists the messages of an area with their parameters: numbers, strings, null, other statements, and lists of these.
  */
 export type StatementOf<M> = {
   readonly [K in keyof M]: readonly [K, ...Extract<M[K], readonly unknown[]>];
 }[keyof M];
 
-/** A language's words for the sentences of an area: a text, or what makes one of the parameters. */
+/** One language's texts for the messages `M`: a string, or a function that formats the message's parameters. */
 export type WordsFor<M> = {
   readonly [K in keyof M]: M[K] extends readonly []
     ? string
     : (...about: InWords<Extract<M[K], readonly unknown[]>>) => string;
 };
 
-/** The sentences of an area, inferred from its English. Where that takes any string, a statement may stand. */
+/** Infers an area's messages and their parameters from its English texts. A parameter that takes any string also takes a statement. */
 export type SentencesOf<W> = {
   [K in keyof W]: W[K] extends (...about: infer P) => string ? OrStatements<P> : [];
 };
 
 type OrStatements<P> = { [I in keyof P]: string extends P[I] ? P[I] | AnyStatement : P[I] };
 
-/** Statements among the parameters are put into words first. */
+/** The parameters as a formatter receives them, with nested statements already formatted as text. */
 type InWords<P extends readonly unknown[]> = { [I in keyof P]: Worded<P[I]> };
 
-/** What becomes of a value once its statements are in words. */
+/** The type of a value after its statements have been formatted as text. */
 export type Worded<V> = V extends AnyStatement
   ? string
   : V extends readonly AnyStatement[]
@@ -38,19 +38,19 @@ export type Worded<V> = V extends AnyStatement
 
 export type AnyStatement = readonly [string, ...unknown[]];
 
-/** The words of a language, as far as they have been fetched. */
+/** One language's message texts by id, as far as they have been loaded. */
 export type Vocabulary = Readonly<Record<string, string | ((...about: never[]) => string)>>;
 
-/** The statement in the words of a language. */
+/** Formats a statement as text in one language. */
 export function put([id, ...about]: AnyStatement, words: Vocabulary): string {
   const said = words[id];
-  // Words that are on their way: its name says more than nothing.
+  // If the message's text has not been loaded yet, its id is better than nothing.
   if (typeof said !== 'function') return said ?? id;
   const make = said as (...parameters: readonly unknown[]) => string;
   return make(...about.map((each) => putEach(each, words)));
 }
 
-/** A chain of causes, the outermost first. */
+/** Formats a chain of causes, outermost first, joined by arrows. */
 export function putChain(causes: readonly AnyStatement[], words: Vocabulary): string {
   return causes.map((cause) => put(cause, words)).join(' ← ');
 }

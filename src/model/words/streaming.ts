@@ -2,7 +2,7 @@ import type { RestartCause } from '../streaming/spec.ts';
 import { formatDuration } from '../time.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
-/** Why a statement fails. */
+/** Messages for why a SQL statement fails. */
 export type SqlErrors = {
   'sql.syntax': [at: number, expected: string, got: string];
   'sql.no-view': [view: string, all: string];
@@ -27,7 +27,7 @@ export type SqlErrors = {
   'sql.timeout': [us: number];
 };
 
-/** What a statement answers. */
+/** Messages for the result of a SQL statement. */
 type SqlResults = {
   'sql.done': [];
   'sql.creating': [view: string];
@@ -47,7 +47,7 @@ type EpochChoices = {
   'read.pinned': [epoch: number];
 };
 
-/** Links of the chain from a late view to the cause. */
+/** Messages for the links of the chain from a late view to its root cause. */
 type ViewHolds = {
   'late.waits': [view: string, process: string, us: number];
   'late.upstream': [view: string];
@@ -85,7 +85,7 @@ export type SqlError = StatementOf<SqlErrors>;
 export type SqlOutcome = SqlError | StatementOf<SqlResults>;
 export type EpochChoice = StatementOf<EpochChoices>;
 export type ViewHeld = StatementOf<ViewHolds>;
-/** `each` lists views with their epochs. A single “total 2999” would read as the answer to the query. */
+/** True if `each`, a list of views with their epochs, has only one entry. A lone “total 2999” would read as the answer to the query. */
 export function isOneView(each: string): boolean {
   return !each.includes(', ');
 }

@@ -3,7 +3,7 @@ import { formatTs } from '../ts.ts';
 import type { BusyReason } from './clients.ts';
 import type { StatementOf, WordsFor } from './statement.ts';
 
-/** Why a tool of disaster recovery gives up; in the words of the real tool, where there is one. */
+/** Messages for why a disaster recovery tool gives up, in the wording of the real tool if there is one. */
 export type ToolSentences = {
   'tool.no-syncpoint': [];
   'tool.not-a-syncpoint': [tso: Ts, newest: Ts];

@@ -3,7 +3,7 @@ import type { Phrase } from './index.ts';
 import { put } from './statement.ts';
 import type { Vocabulary } from './statement.ts';
 
-/** The inspection in the words of one language. */
+/** Formats an inspection as text in one language. */
 export function wordedInspection(inspection: Inspection, words: Vocabulary): Inspection<string> {
   const text = (phrase: Phrase): string => (typeof phrase === 'string' ? phrase : put(phrase, words));
   const facts = inspection.facts.map(({ group, name, value, term }) => ({

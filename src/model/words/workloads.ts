@@ -1,10 +1,10 @@
 import type { StatementOf, WordsFor } from './statement.ts';
 
-/** What a workload does; shares are in percent. */
+/** Messages that describe a workload. Shares are in percent. */
 export type WorkloadSentences = {
   'workload.append': [threads: number, lists: number];
   'workload.bank': [threads: number, accounts: number, transfers: number, sums: number];
-  /** `readBack` is 1 where each value is read, too. */
+  /** `readBack` is 1 if each written value is also read back. */
   'workload.counter': [threads: number, keys: number, readBack: number];
   'workload.mixed': [threads: number, keys: number, puts: number, deletes: number, gets: number];
   'workload.journal': [threads: number, rows: number];
@@ -12,7 +12,7 @@ export type WorkloadSentences = {
   'workload.reads': [threads: number, keys: number, accounts: number];
   'workload.ranges': [threads: number, ranges: number];
   'workload.locks': [threads: number, locks: number];
-  /** `opsPerS` 0: as fast as they are answered. */
+  /** `opsPerS` is 0 if operations are sent as fast as they are answered. */
   'workload.ycsb': [mix: YcsbMix, threads: number, records: number, opsPerS: number];
 };
 

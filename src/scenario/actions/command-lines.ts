@@ -6,10 +6,10 @@ import type { Ts } from '../../model/ts.ts';
 import { logicalOf, physicalMs, TS_ZERO } from '../../model/ts.ts';
 import { tsOfWire, wireTs } from '../../model/wire-time.ts';
 
-/** The command lines of the real tools of disaster recovery, read as the fields of actions. */
+/** Parses the command lines of the real disaster recovery tools into the fields of actions. */
 
 type Fields = Readonly<Record<string, string | number>>;
-/** What the value of a flag means; `given` are all flags of the line. */
+/** Converts a flag's value into action fields. `given` has all flags of the command line. */
 type Flag = (value: string, given: ReadonlyMap<string, string>) => Result<Fields>;
 
 interface CommandLine {
@@ -28,10 +28,10 @@ const among =
   (...choices: readonly string[]): Flag =>
   (value) =>
     choices.includes(value.toLowerCase()) ? ok({}) : got(choices.join(' or '), value);
-/** Addresses, folders and logs of the machine that a real tool runs on. */
+/** Ignores a flag that concerns the real tool's host, such as an address, a folder or a log. */
 const ignored: Flag = () => ok({});
 
-/** Sinks count from 2026 and write 18 digits. Reports and syncpoints count from the start of the run. */
+/** Parses a TSO in either form: sinks count from 2026 and write 18 digits, while reports and syncpoints count from the start of the run. */
 function readTso(digits: string): Result<Ts> {
   const ts = digits.length <= 15 ? (Number(digits) as Ts) : tsOfWire(digits);
   return ts === null
@@ -39,7 +39,7 @@ function readTso(digits: string): Result<Ts> {
     : ok(ts);
 }
 
-/** A TSO, or a word that the action knows. */
+/** Parses a flag that takes a TSO, or a keyword that the action accepts. */
 const tso =
   (field: string): Flag =>
   (value) => {
@@ -50,7 +50,7 @@ const tso =
     return ok({ [field]: ms > 0 && logicalOf(ts.value) === 0 ? ms * US_PER_MS : wireTs(ts.value) });
   };
 
-/** Zero is the default of the real flag, and means that none is given. */
+/** Parses an optional TSO flag. Zero is the real flag's default, and means that none is given. */
 const optionalTso =
   (field: string): Flag =>
   (value, given) =>
@@ -66,7 +66,7 @@ const storage: Flag = (value) => {
 const secondCluster: Flag = (value) =>
   writesToTikv(value) ? ok({}) : fail('expected tidb://, the downstream cluster');
 
-/** Keys are hex unless --format says otherwise. */
+/** Parses a key flag. Keys are hex unless --format says otherwise. */
 const key =
   (field: string): Flag =>
   (value, given) => {
@@ -110,7 +110,7 @@ const LINES: Readonly<Record<string, CommandLine>> = {
     flags: { ...REDO, 'sink-uri': text('sink'), 'enable-profiling': ignored, 'memory-limit': ignored },
   },
   'cdc redo meta': { fields: { do: 'redoMeta' }, required: ['storage'], flags: REDO },
-  // Proposed in tiflow#2352, without flags, and never built: these are Raftide's.
+  // `cdc cli undo` was proposed in tiflow#2352, without flags, and never built. These flags are Raftide's own.
   'cdc cli undo': {
     fields: { do: 'recover', way: 'undo' },
     required: [],
@@ -179,7 +179,7 @@ export function isCommandLine(source: string): boolean {
   return /^\s*(?:(?:tikv-)?cdc|tikv-br|flashback)(?:\s|$)/i.test(source);
 }
 
-/** Mistakes in flags get the answers of the real tools' library, cobra. */
+/** Parses a real tool's command line into action fields. Errors in flags are worded like those of the real tools' library, cobra. */
 export function readCommandLine(source: string): Result<Fields> {
   if (/^\s*flashback/i.test(source)) return readFlashback(source);
   const words = (source.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? [])
@@ -208,7 +208,7 @@ export function readCommandLine(source: string): Result<Fields> {
   return fields.ok ? fields : fail(`${name}: ${fields.error}`);
 }
 
-/** Stands for the value of a flag that ends the line. */
+/** Placeholder for the missing value of a flag at the end of the line. */
 const MISSING = '\0';
 
 function fieldsOf(

@@ -5,12 +5,12 @@ import type { ActionKind, ActionOf, TimedCommand } from '../../model/command.ts'
 import { US_PER_S } from '../../model/time.ts';
 
 /**
- * What a person can do to a run: the catalogue behind menus, the palette, `--do` and links. Texts look like
- * `splitRegion region=3 key=g`; `parse-action.ts` reads them.
+ * An entry in the catalogue of actions, which backs the menus, the palette, `--do` and links. An action's text looks like `splitRegion
+ * region=3 key=g`; `parse-action.ts` parses it.
  */
 export interface ActionSpec {
   readonly id: ActionKind;
-  /** What it does, as a sentence. */
+  /** One sentence that describes what the action does. */
   readonly words: string;
   readonly params: readonly ActionParam[];
   readonly example: string;
@@ -35,7 +35,7 @@ export interface ActionParam {
   readonly words: string;
 }
 
-/** The type that lists show for a value: as text, several kinds of values are written alike. */
+/** The type that action lists show for each kind of parameter. Several kinds share a type, because they are written alike. */
 const LISTED_AS: Readonly<Record<ValueKind, ActionParam['type']>> = {
   region: 'region',
   store: 'store',
@@ -75,7 +75,7 @@ function specOf(id: ActionKind): ActionSpec {
 }
 
 function listed(name: string, { type, optional, words }: Param): ActionParam {
-  // A fault's own parameters are written beside those of the action, and it may do with none.
+  // A fault's own parameters are written next to the action's, and a fault may have none.
   const open = type === 'faultParams';
   return { name: open ? '…' : name, type: LISTED_AS[type], optional: optional || open, words };
 }
@@ -84,22 +84,22 @@ export function actionSpec(id: string): ActionSpec | null {
   return ACTIONS.find((spec) => spec.id === id) ?? null;
 }
 
-/** An action that may lack fields: some are still to be typed. */
+/** An action whose fields may be incomplete, because the user is still typing. */
 export type Draft = {
   readonly [K in ActionKind]: Pick<ActionOf[K], 'do'> & Partial<ActionOf[K]>;
 }[ActionKind];
 
-/** The text of an action, as `parseAction` reads it. */
+/** Formats an action as text that `parseAction` accepts. */
 export function formatAction(action: Draft): string {
   return formatFields(action, Object.keys(DECLARATIONS[action.do].params));
 }
 
-/** `at=5s splitRegion region=3`, as `parseTimed` reads it. */
+/** Formats a command as text that `parseTimed` accepts: `at=5s splitRegion region=3`. */
 export function formatTimed(command: TimedCommand): string {
   return `at=${formatSeconds(command.at)} ${formatAction(command.action)}`;
 }
 
-/** `12.5s`, exact to the µs and without trailing zeros: moments in links and in action text. */
+/** Formats a time for links and action text, exact to the µs and without trailing zeros: `12.5s`. */
 export function formatSeconds(us: number): string {
   const seconds = Math.floor(us / US_PER_S);
   const rest = String(us % US_PER_S)

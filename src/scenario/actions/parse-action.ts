@@ -16,7 +16,7 @@ import { dropSecrets } from '../document/secrets.ts';
 import type { Token } from './tokens.ts';
 import { tidied, tokenize } from './tokens.ts';
 
-/** Reading actions. Only the shape is judged here; whether an action can be done is the engine's to say. */
+/** Parses actions. Only their shape is validated here; the engine decides whether an action is possible. */
 
 /** Reads an action given as JSON (`{do: 'splitRegion', region: 3}`). */
 export function parseActionObject(json: unknown): Result<Action> {
@@ -48,12 +48,15 @@ function readAction(source: string): Result<Action> {
   return tokens.ok ? fromTokens(tokens.value) : tokens;
 }
 
-/** Reads `at=5s splitRegion region=3`; the moment may stand anywhere, a bare number is seconds. */
+/** Parses a command such as `at=5s splitRegion region=3`. `at` may appear anywhere, and a bare number is seconds. */
 export function parseTimed(source: string): Result<TimedCommand> {
   return leniently(source, readTimed);
 }
 
-/** A text that is right as it stands keeps its meaning: a value may begin with an apostrophe. */
+/**
+ * Parses `source` as it is, and only on failure again after tidying it. Valid text so keeps its meaning: a value may begin with an
+ * apostrophe.
+ */
 function leniently<T>(source: string, read: (source: string) => Result<T>): Result<T> {
   const exact = read(source);
   if (exact.ok) return exact;
@@ -82,7 +85,7 @@ function readTimed(source: string): Result<TimedCommand> {
   return action.ok ? ok({ at, action: action.value }) : action;
 }
 
-/** What other tools and other people call them. */
+/** Maps the names that other tools and people use for actions to Raftide's, for "did you mean" hints. */
 const MEANT: Readonly<Record<string, string>> = {
   'scalein|scale-in|offline|offlinestore|removestore': 'deleteStore',
   'scaleout|scale-out|joinstore': 'addStore',
@@ -133,7 +136,7 @@ function isNumeric(entry: ActionParam): boolean {
 
 const NUMERIC: ReadonlySet<ActionParam['type']> = new Set(['region', 'store', 'number', 'duration']);
 
-/** Whole numbers become numbers unless they were quoted. */
+/** Returns a token's value as a number if it is an unquoted integer, otherwise as text. */
 function numberOr(token: Token): string | number {
   if (token.quoted || !/^(0|-?[1-9]\d{0,14})$/.test(token.value)) return token.value;
   return Number(token.value);

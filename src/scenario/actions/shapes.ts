@@ -25,14 +25,14 @@ import type { Param, ValueKind, ValueTypes } from '../../model/actions/declarati
 import { ACTION_KINDS, DECLARATIONS } from '../../model/actions/index.ts';
 
 /**
- * Actions as JSON: what their parameters say, as schemas. Apart from the declarations, which a page shows long before it reads
- * any action.
+ * The schemas of actions as JSON, derived from their parameters. They are kept apart from the declarations, which the page shows long
+ * before it parses any action.
  */
 
 export const TTL_MAX_S = 1_000_000_000;
 const TEXT_OR_WHOLE = { anyOf: [{ type: 'string' }, { type: 'integer' }] };
 
-/** `a=1,b=2`: keys have no `=`, neither has a comma. */
+/** The schema of a list such as `a=1,b=2`. Keys contain no `=`, and neither keys nor values contain a comma. */
 const pairList = scalar(
   'keys and values such as a=1,b=2',
   (input) => {
@@ -93,7 +93,7 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
   process: () => name,
   az: () => name,
   name: () => name,
-  // pd-ctl says balance-leader-scheduler.
+  // A `-scheduler` suffix is dropped, because pd-ctl writes names such as balance-leader-scheduler.
   choice: ({ choices }) =>
     v.pipe(
       v.unknown(),
@@ -122,7 +122,7 @@ const VALUES: { readonly [V in ValueKind]: (param: Param) => v.GenericSchema<unk
       },
       { ...TEXT_OR_WHOLE, examples: choices },
     ),
-  // What was given is not repeated: it may hold a secret.
+  // The error does not repeat the input, which may hold a secret.
   storage: () =>
     v.pipe(
       text(),
@@ -141,13 +141,16 @@ const tsoText = scalar(
   { type: 'string', pattern: '^\\d+$' },
 );
 
-/** A wrong value gets the message of `plain`. JSON Schema is made without a value, and gets both. */
+/**
+ * Extends a schema to accept a TSO too. An invalid value gets the error of `plain`. JSON Schema is generated without a value, and lists
+ * both forms.
+ */
 function orTso(plain: v.GenericSchema): v.GenericSchema {
   const either = v.union([tsoText, plain]);
   return v.lazy((input) => (input === undefined || v.is(tsoText, input) ? either : plain));
 }
 
-/** The fields of an action but for `do`: a document adds the moment. */
+/** Returns the schemas of an action's fields, without `do`. A document's command adds the time to them. */
 export function fieldsOf(kind: ActionKind): v.ObjectEntries {
   return Object.fromEntries(
     Object.entries<Param>(DECLARATIONS[kind].params).map(([field, param]) => {
@@ -158,7 +161,7 @@ export function fieldsOf(kind: ActionKind): v.ObjectEntries {
   );
 }
 
-/** The action has such a field, and the value does not fit it. */
+/** True if the action has this field and `value` is invalid for it. */
 export function isMalformed(kind: ActionKind, field: string, value: unknown): boolean {
   const schema = fieldsOf(kind)[field];
   return schema !== undefined && !v.is(schema, value);

@@ -5,11 +5,11 @@ import { fail, ok } from '../../base/result.ts';
 export interface Token {
   readonly name: string;
   readonly value: string;
-  /** The value stood in quotes: it is text even if it looks like a number. */
+  /** True if the value was in quotes, and so is text even if it looks like a number. */
   readonly quoted: boolean;
 }
 
-/** Splits at blanks; a value may be in double quotes, with `\"`, `\\`, `\n` and `\t` inside. */
+/** Splits action text into tokens at whitespace. A value may be in double quotes, with `\"`, `\\`, `\n` and `\t` inside. */
 export function tokenize(source: string): Result<Token[]> {
   const tokens: Token[] = [];
   let at = 0;
@@ -42,7 +42,7 @@ export function tokenize(source: string): Result<Token[]> {
   return ok(tokens);
 }
 
-/** Action text without what people and word processors add: blanks around `=` and before a unit, single and curly quotes. */
+/** Normalizes what people and word processors do to action text: spaces around `=` and before a unit, and single or curly quotes. */
 export function tidied(source: string): string {
   return source.replaceAll(
     /("(?:[^"\\]|\\.)*")|['‘“„]([^'’“”]*)['’“”]| (=) ?|(?<=\d) (?=(?:us|ms|s|min|m|h)(?: |$))/g,

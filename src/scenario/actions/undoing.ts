@@ -1,6 +1,6 @@
 import type { Action } from '../../model/command.ts';
 
-/** What ends an action that lasts; null for one that happens once. */
+/** Returns the action that ends a lasting action, such as `restart` for `kill`; null for a one-off action. */
 export function undoing(action: Action): Action | null {
   if (action.do === 'fault') return { do: 'heal', id: action.id };
   if (action.do === 'kill') return { do: 'restart', process: action.process };
@@ -14,7 +14,7 @@ export function undoing(action: Action): Action | null {
 export const REPAIRS = ['heal', 'restart', 'resume', 'restartAz', 'resumeChangefeed', 'slowView'];
 const ONE_OFF = ['loseDisk', 'removeFailedStores', 'disaster', 'recover', 'rollingRestart'];
 
-/** It begins or ends a fault of a process, a disk, the network, a changefeed or a view. */
+/** True if the action begins or ends a fault of a process, a disk, the network, a changefeed or a view. */
 export function isFaultOrRepair(action: Action): boolean {
   return undoing(action) !== null || 'message' in action || [...REPAIRS, ...ONE_OFF].includes(action.do);
 }

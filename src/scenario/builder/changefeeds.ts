@@ -15,7 +15,7 @@ import { withCommands } from './renaming.ts';
 export const TARGETS = ['tikv', 'kafka', 's3', 'mysql'] as const satisfies readonly SinkKind[];
 export type Target = (typeof TARGETS)[number];
 
-/** Faster than in a real system, as the other clocks of a new scenario are. */
+/** The redo log settings of a new scenario. They are faster than a real system's, like its other timers. */
 const REDO_LOG = { ...REDO_DEFAULTS, flushUs: 500 * US_PER_MS, metaFlushUs: 100 * US_PER_MS };
 const ALL_TABLES = 'bank.*';
 const SYNCPOINT_EVERY_US = 2 * US_PER_S;
@@ -30,7 +30,7 @@ export function targetOf({ sink = DEFAULT_SINK }: ChangefeedSpec): SinkKind {
   return spec.ok ? spec.value.kind : 'blackhole';
 }
 
-/** Into the second cluster if no other changefeed writes there, else into Kafka. It brings a capture if there is none. */
+/** Adds a changefeed into the downstream cluster, or into Kafka if another changefeed writes there. Also adds a capture if there is none. */
 export function addChangefeed(scenario: ScenarioDoc): Edited {
   const { changefeeds, captures, clientAz: clientZone } = scenario.cluster;
   if (changefeeds.length >= LIMITS.changefeeds) return 'limit';
@@ -57,7 +57,7 @@ export function removeChangefeed(scenario: ScenarioDoc, id: string): Edited {
   return withSecondCluster(withCluster(withCommands(scenario, commands), { changefeeds }), scenario);
 }
 
-/** The protocol follows the load: Canal-JSON and CSV carry only rows of tables. */
+/** Sets a changefeed's target. The protocol depends on the workload, because Canal-JSON and CSV carry only table rows. */
 export function setTarget(scenario: ScenarioDoc, id: string, target: Target): Edited {
   const { changefeeds, recovery } = scenario.cluster;
   const next = withChangefeed(scenario, id, (changefeed) => {
@@ -87,7 +87,7 @@ export function setSpans(scenario: ScenarioDoc, id: string, spans: number): Edit
   });
 }
 
-/** Adds a rule for this one table, unless dropping the table's own rule is enough. */
+/** Includes or excludes a table in a changefeed's filter. It adds a rule for that table, unless dropping the table's own rule is enough. */
 export function setTableChosen(scenario: ScenarioDoc, id: string, table: string, isOn: boolean): Edited {
   return withChangefeed(scenario, id, (changefeed) => {
     if (isReadByViews(scenario, id)) return 'views-read-it';
@@ -102,7 +102,7 @@ export function setTableChosen(scenario: ScenarioDoc, id: string, table: string,
 export function setRedo(scenario: ScenarioDoc, id: string, isOn: boolean): Edited {
   return withChangefeed(scenario, id, (changefeed) => {
     if (!isOn) return changed(changefeed, { redo: undefined });
-    // A run has one downstream to recover.
+    // A run has only one downstream that can be recovered: the downstream cluster if there is one, otherwise a database.
     const isRecovered = targetOf(changefeed) === (scenario.cluster.recovery === null ? 'mysql' : 'tikv');
     if (!isRecovered || changefeed.bdrMode === true) return 'needs-database';
     return writesOnlyRows(scenario) ? { ...changefeed, redo: REDO_LOG } : 'needs-tables';
@@ -119,7 +119,7 @@ export function setSyncpoints(scenario: ScenarioDoc, id: string, isOn: boolean):
   });
 }
 
-/** The changefeeds for the load that `scenario` has just been given: all keys, from the start, in a protocol that carries them. */
+/** Adapts the changefeeds to a scenario's new workload: all keys, from the start, in a protocol that can carry them. */
 export function changefeedsForLoad(scenario: ScenarioDoc): Edited {
   const isRaw = scenario.workload.some(writesRawKeys);
   const changefeeds: ChangefeedSpec[] = [];
@@ -143,7 +143,7 @@ export function changefeedsForLoad(scenario: ScenarioDoc): Edited {
   return withCluster(scenario, { changefeeds });
 }
 
-/** Each changefeed has a topic, a prefix or a database of its own. */
+/** Returns the sink URI for a target. Each changefeed gets its own topic, prefix or database. */
 function sinkUri(target: Target, id: string, hasRows: boolean): string | undefined {
   const name = id.toLowerCase().replaceAll('_', '-');
   const protocol = hasRows ? 'canal-json&enable-tidb-extension=true' : 'open-protocol';
@@ -155,7 +155,10 @@ function sinkUri(target: Target, id: string, hasRows: boolean): string | undefin
   }[target];
 }
 
-/** The second cluster comes with the first changefeed that writes to it, and goes with the last, as does the load that ran there. */
+/**
+ * Adds the downstream cluster with the first changefeed that writes to it. Removes it with the last one, along with the workload that ran
+ * there.
+ */
 function withSecondCluster(scenario: ScenarioDoc, before: ScenarioDoc): Edited {
   const needs = ({ cluster }: ScenarioDoc) =>
     cluster.changefeeds.some(({ sink }) => writesToTikv(sink ?? DEFAULT_SINK));

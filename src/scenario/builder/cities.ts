@@ -9,15 +9,15 @@ import { actionsOf, failuresOf, isDisaster } from '../layouts/failures.ts';
 import { withDistances, zonesOf } from './distances.ts';
 import { type Edited, withCluster } from './refusal.ts';
 
-/** As between the first two cities of the presets. */
+/** The round trip to a newly added city: the same as between the first two cities of the presets. */
 const NEW_CITY_US = 30 * US_PER_MS;
 
-/** Until a document names a city, the builder shows only its zones. */
+/** True if any zone names a city. Until then the builder shows only zones. */
 export function namesCities({ cluster }: ScenarioDoc): boolean {
   return cluster.azs.some(({ city }) => city !== undefined);
 }
 
-/** Every zone names its city, so that its stores have the label. A city without a name gets the next free letter. */
+/** Gives every zone a city name, so that its stores have the label. A city without a name gets the next free letter. */
 export function withCityNames(scenario: ScenarioDoc): ScenarioDoc {
   return citiesOf(scenario).reduce((from, { id, zones }) => {
     const isNamed = scenario.cluster.azs.some(({ city }) => city === id);
@@ -25,7 +25,7 @@ export function withCityNames(scenario: ScenarioDoc): ScenarioDoc {
   }, scenario);
 }
 
-/** The named cities, each with those of its zones that are among `zones`. */
+/** Returns the named cities that have a zone in `zones`, each with only those zones. */
 export function citiesAmong(scenario: ScenarioDoc, zones: readonly { id: ZoneId }[]): readonly City[] {
   if (!namesCities(scenario)) return [];
   return citiesOf(withCityNames(scenario))
@@ -33,7 +33,7 @@ export function citiesAmong(scenario: ScenarioDoc, zones: readonly { id: ZoneId 
     .filter((city) => city.zones.length > 0);
 }
 
-/** Those of the upstream cluster. */
+/** Returns the cities of the upstream cluster. */
 export function ownCities(scenario: ScenarioDoc): readonly City[] {
   return citiesAmong(scenario, zonesOf(scenario.cluster));
 }
@@ -47,7 +47,7 @@ export function freeCity({ cluster }: ScenarioDoc): string {
   return letters.find((letter) => !cluster.azs.some(({ city }) => city === letter)) ?? '';
 }
 
-/** The zone takes over the distances of the city's first zone. Null: a new city. */
+/** Moves a zone to a city, or to a new one if `city` is null. The zone takes over the distances of that city's first zone. */
 export function moveToCity(scenario: ScenarioDoc, zone: ZoneId, city: string | null): ScenarioDoc {
   const named = withCityNames(scenario);
   const id = city ?? freeCity(named);
@@ -64,7 +64,10 @@ export function moveToCity(scenario: ScenarioDoc, zone: ZoneId, city: string | n
   });
 }
 
-/** Puts a city `us` away from the clients. As with a zone, any other is then as far from it as the farther of the two is from them. */
+/**
+ * Sets a city's round trip to the clients to `us`. Its round trip to any other place becomes the greater of the two places' round trips to
+ * the clients.
+ */
 export function moveCity(scenario: ScenarioDoc, city: string, us: number): ScenarioDoc {
   const named = withCityNames(scenario);
   const { clientAz: clientZone } = named.cluster;
@@ -77,14 +80,14 @@ export function moveCity(scenario: ScenarioDoc, city: string, us: number): Scena
   });
 }
 
-/** The commands with which Layouts loses a city. As there, clients that would go down with it stand in the nearest zone that is left. */
+/** Adds the commands with which the Layouts tool simulates losing a city. As there, clients in that city move to the nearest remaining zone. */
 export function loseCity(scenario: ScenarioDoc, city: string, at: SimTime): Edited {
   const failure = failuresOf(withCityNames(scenario)).find(({ id }) => id === `city:${city}`);
   if (failure === undefined) return scenario;
   const added = actionsOf(scenario, failure, { stores: [] }).map((action) => ({ at, ...action }));
   const commands = inOrder([...scenario.commands, ...added]);
   if (commands.length > LIMITS.commands) return 'limit';
-  // A disaster spares the clients.
+  // A disaster does not stop the clients, so they stay where they are.
   return withCluster(
     { ...scenario, commands },
     isDisaster(scenario, failure) ? {} : { clientAz: failure.from },

@@ -10,15 +10,18 @@ import { rule as cityRule } from '../layouts/presets.ts';
 import { cityOfZone, ownCities, withCityNames } from './cities.ts';
 import { changed, type Edited, withCluster } from './refusal.ts';
 
-/** What the builder's placement rules by city say. */
+/** The builder's placement by city: the replicas in each city, and where leaders go. */
 export interface CityPlan {
-  /** Voters, for each city of the upstream cluster in its order. */
+  /** The number of voters in each city of the upstream cluster, in the order of the cities. */
   readonly replicas: readonly { readonly city: string; readonly count: number }[];
-  /** Null: any city. */
+  /** The city that should have the leaders; null for any city. */
   readonly leaders: string | null;
 }
 
-/** Null with fewer than two cities, and where the document has placement of its own. Without rules: the usual spread over zones. */
+/**
+ * Returns a scenario's placement by city; without rules, the default spread over zones. Null with fewer than two cities, or if the document
+ * has custom placement rules.
+ */
 export function planOf(scenario: ScenarioDoc): CityPlan | null {
   const { placement, leaderAz: leaderZone } = scenario.cluster;
   const cities = ownCities(scenario);
@@ -57,8 +60,8 @@ export function setLeaderCity(scenario: ScenarioDoc, leaders: string | null): Ed
 }
 
 /**
- * Lets the rules by city follow any edit of the places. Replicas for which a city has no stores left go first to a city that has gained
- * some. The rules come with the second city, and go with it.
+ * Updates the placement rules by city after an edit of cities, zones or stores. Replicas for which a city has no stores left go first to a
+ * city that has gained some. The rules are added with the second city, and removed with it.
  */
 export function withRulesInStep(before: ScenarioDoc, after: ScenarioDoc): Edited {
   const { cluster } = before;
@@ -67,7 +70,7 @@ export function withRulesInStep(before: ScenarioDoc, after: ScenarioDoc): Edited
   const plan = cluster.placement === undefined ? null : planOf(before);
   if (plan === null) {
     const isFirst = cluster.placement === undefined && ownCities(before).length < 2;
-    // Clients that move to the second cluster's city bring no stores.
+    // Only cities with stores count: clients that move to the downstream cluster's city add none.
     const first =
       isFirst && cities.filter((city) => roomIn(after, city) > 0).length > 1 ? planOf(after) : null;
     return first === null ? after : withPlan(after, first);
@@ -89,7 +92,7 @@ export function withRulesInStep(before: ScenarioDoc, after: ScenarioDoc): Edited
     each.count = Math.min(each.count + missing(), roomIn(after, each.city));
   if (missing() > 0) return 'too-few-stores';
   const next = withPd(withPlan(after, { ...plan, replicas }));
-  // The Regions of an imported cluster stay where they are while the rules do.
+  // An imported cluster keeps its Regions as long as the placement rules are unchanged.
   return samePlain(next.cluster.placement, cluster.placement)
     ? withCluster(next, { regions: after.cluster.regions })
     : next;
@@ -108,7 +111,10 @@ function withPlan(scenario: ScenarioDoc, wanted: CityPlan): ScenarioDoc {
   });
 }
 
-/** As in the presets. A city with a majority leads alone, since nothing runs without it. Otherwise the nearest one may stand in. */
+/**
+ * Returns a plan's placement rules, as in the presets. A city with a majority has all leaders, since nothing runs without it. Otherwise the
+ * nearest city may lead too.
+ */
 function rulesOf(scenario: ScenarioDoc, plan: CityPlan): readonly PlacementRule[] {
   const { leaders } = plan;
   const [here, total] = [countIn(plan, leaders), totalOf(plan.replicas)];
@@ -125,7 +131,7 @@ function rulesOf(scenario: ScenarioDoc, plan: CityPlan): readonly PlacementRule[
     .filter(({ count }) => count > 0);
 }
 
-/** Only an etcd inside PD has priorities. */
+/** Returns the leader priorities of PD's members for a plan. Only an etcd inside PD has priorities. */
 function prioritiesOf(scenario: ScenarioDoc, plan: CityPlan): readonly number[] | undefined {
   const { pd, etcd } = scenario.cluster;
   if (plan.leaders === null || etcd !== null) return undefined;
@@ -133,7 +139,7 @@ function prioritiesOf(scenario: ScenarioDoc, plan: CityPlan): readonly number[] 
   return [pd.az, ...pd.otherAzs].map((zone) => preferred.indexOf(cityOfZone(scenario, zone)) + 2);
 }
 
-/** The city with replicas that is nearest to that of the leaders. */
+/** Returns the city with replicas that is nearest to the leaders' city. */
 function deputyOf(scenario: ScenarioDoc, plan: CityPlan): string | undefined {
   const cities = ownCities(scenario);
   const home = cities.find(({ id }) => id === plan.leaders)?.zones[0] ?? '';
@@ -143,7 +149,7 @@ function deputyOf(scenario: ScenarioDoc, plan: CityPlan): string | undefined {
     .sort((a, b) => a.us - b.us)[0]?.id;
 }
 
-/** The zone of each replica, where each zone gets one before any gets a second. */
+/** Returns the zone of each replica, giving every zone one before any gets a second. */
 function spread(scenario: ScenarioDoc): readonly string[] {
   const zones = votingStores(scenario).map(({ az }) => az);
   return zones

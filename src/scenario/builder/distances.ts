@@ -4,10 +4,10 @@ import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 import { readersOf } from '../workloads/traits.ts';
 import { withCluster } from './refusal.ts';
 
-/** The zone that stories give to the second cluster. */
+/** The zone in which stories place the downstream cluster. */
 export const RECOVERY_ZONE = { id: 'dr', name: 'Recovery site' } as const;
 
-/** The zones of the upstream cluster. The site of the second cluster is one only if something of the first stands in it. */
+/** Returns the zones of the upstream cluster. The downstream cluster's zone counts only if an upstream process runs in it. */
 export function zonesOf({
   azs: zones,
   stores,
@@ -26,7 +26,7 @@ export function zonesOf({
   return zones.filter(({ id }) => used.has(id) || (id !== RECOVERY_ZONE.id && id !== recovery?.az));
 }
 
-/** Those, and the site of the second cluster while that or a reader runs there. */
+/** Returns the zones that the builder shows: the upstream cluster's, plus any other in which the downstream cluster or a reader runs. */
 export function shownZones(scenario: ScenarioDoc): ClusterSpec['azs'] {
   const own = zonesOf(scenario.cluster);
   return scenario.cluster.azs.filter(
@@ -37,7 +37,7 @@ export function shownZones(scenario: ScenarioDoc): ClusterSpec['azs'] {
   );
 }
 
-/** Asks `distance` for every pair, and writes down those that differ from `config.net.crossAzUs`. */
+/** Sets the round trip of every pair of zones to `distance`, and stores those that differ from the default `config.net.crossAzUs`. */
 export function withDistances(
   scenario: ScenarioDoc,
   distance: (a: ZoneId, b: ZoneId) => number,
@@ -56,8 +56,8 @@ export function setDistance(scenario: ScenarioDoc, pair: readonly ZoneId[], us: 
 }
 
 /**
- * Puts a zone `us` away from the clients, in a place of its own: another zone is as far from it as the farther of the two is from the
- * clients. No detour through a third zone is then shorter than the direct way.
+ * Sets a zone's round trip to the clients to `us`. Its round trip to another zone becomes the greater of the two zones' round trips to the
+ * clients, so no detour through a third zone is shorter than the direct link.
  */
 export function moveZone(scenario: ScenarioDoc, zone: ZoneId, us: number): ScenarioDoc {
   const { clientAz: clientZone } = scenario.cluster;

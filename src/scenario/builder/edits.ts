@@ -35,7 +35,7 @@ import {
   setReplicas,
 } from './servers.ts';
 
-/** What one control of the builder does. Distances are round trips. */
+/** An edit of a scenario, made by one control of the builder. Distances are round trips. */
 export type Edit =
   | { readonly do: 'addCity' | 'addChangefeed' }
   | { readonly do: 'addZone'; readonly city?: string }
@@ -65,16 +65,19 @@ export type Edit =
   | { readonly do: 'moveCommand'; readonly index: number; readonly at: SimTime }
   | { readonly do: 'removeCommand'; readonly index: number };
 
-/** The builder's own reason, or the validator's line for a part of a document that the builder has no control for. */
+/**
+ * Why an edit was refused: the builder's own reason, or the validator's error for a part of the document that the builder has no control
+ * for.
+ */
 export type WhyNot = { readonly refusal: Refusal } | { readonly line: string };
 
-/** Quick enough to be asked for every control that is drawn. */
+/** Returns why the builder would refuse an edit, or null. It is fast enough to call for every control that is drawn. */
 export function refusalOf(scenario: ScenarioDoc, edit: Edit): Refusal | null {
   const next = edited(scenario, edit);
   return typeof next === 'string' ? next : null;
 }
 
-/** The result has been read as a file would be, so a link or a file of it opens. */
+/** Applies an edit. The result is validated like a file, so a link or a file of it will open. */
 export function applyEdit(scenario: ScenarioDoc, edit: Edit): Result<ScenarioDoc, WhyNot> {
   const next = edited(scenario, edit);
   if (typeof next === 'string') return fail({ refusal: next });

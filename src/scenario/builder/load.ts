@@ -17,24 +17,24 @@ import { withCommands } from './renaming.ts';
 export const LOADS = ['none', 'mixed', 'bank', 'ycsb', 'tables'] as const;
 export type Load = (typeof LOADS)[number];
 
-/** Every load offers each thread this much work, so that loads can be compared. */
+/** Each thread's pause between operations. It is the same in every workload that the builder makes, so that they can be compared. */
 const THINK_US = 200 * US_PER_MS;
 const OPS_PER_THREAD = 5;
-/** Far more accounts than threads: otherwise most transfers conflict. */
+/** The bank's number of accounts: far more than threads, since otherwise most transfers conflict. */
 const ACCOUNTS = 60;
-/** Beside the accounts, each with a thread of its own that pauses so many times as long. */
+/** The tables added besides the accounts. Each has its own thread, whose pause is this multiple of `THINK_US`. */
 const TABLES = { journal: 1, audit: 3 } as const;
-/** The first elections are over by then, at any distance that the presets have. */
+/** When the workload starts. The first elections are over by then, at any distance that the presets have. */
 const START_US = 600 * US_PER_MS;
 
-/** Null for a story whose load is none of those that the builder makes. Readers are no part of the load. */
+/** Returns which of the builder's workloads a scenario has, ignoring readers; null if it is none of them. */
 export function loadOf(scenario: ScenarioDoc): Load | null {
   const workload = withoutReaders(scenario);
   if (workload.map(({ id }) => id).join() === ['load', ...Object.keys(TABLES)].join()) return 'tables';
   return workload.length > 1 ? null : (LOADS.find((load) => load === (workload[0]?.kind ?? 'none')) ?? null);
 }
 
-/** The share of reads in the first workload; null where its kind decides that. */
+/** Returns the percentage of reads in the first workload; null if its kind fixes that. */
 export function readPercentOf(scenario: ScenarioDoc): number | null {
   const [spec] = withoutReaders(scenario);
   if (spec?.kind === 'mixed') return spec.readPercent;
@@ -48,7 +48,10 @@ export function bankLoad(threads: number): BankWorkload {
   };
 }
 
-/** The Regions, the changefeeds and the readers follow the keys of the new load. Tables and their schema changes belonged to the former one. */
+/**
+ * Replaces the workload, and adapts the Regions, changefeeds and readers to its keys. The former workload's tables and schema changes are
+ * removed.
+ */
 export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
   const threads = Math.min(withoutReaders(scenario)[0]?.threads ?? 8, DEFAULT_MIXED.keys);
   const common = { id: 'load', threads, startAtUs: START_US };
@@ -105,7 +108,7 @@ export function setLoad(scenario: ScenarioDoc, load: Load): Edited {
     : setRegions(next, scenario.cluster.splitKeys.length + 1);
 }
 
-/** A reader whose accounts the new bank lacks reads any of those that it has. */
+/** Adapts a reader to a new bank: if the bank lacks its accounts, it reads any that the bank has. */
 function fitted(reader: ReadsWorkload, loaded: ScenarioDoc): ReadsWorkload {
   if (readsProblem(reader, loaded) === null) return reader;
   return changed(reader, {
@@ -115,7 +118,7 @@ function fitted(reader: ReadsWorkload, loaded: ScenarioDoc): ReadsWorkload {
   });
 }
 
-/** In place of the first workload that is no reader. */
+/** Replaces the first workload that is not a reader. */
 function withFirst(scenario: ScenarioDoc, next: WorkloadSpec): ScenarioDoc {
   const [first] = withoutReaders(scenario);
   return { ...scenario, workload: scenario.workload.map((spec) => (spec === first ? next : spec)) };
@@ -132,7 +135,7 @@ function withThreads(spec: WorkloadSpec, threads: number): WorkloadSpec {
   // YCSB's target is that of all threads together.
   if (spec.kind === 'ycsb')
     return { ...spec, threads, targetOpsPerS: Math.ceil((spec.targetOpsPerS * threads) / spec.threads) };
-  // A thread of a mixed load needs a key of its own.
+  // Each thread of a mixed workload needs its own key.
   if (spec.kind === 'mixed') return { ...spec, threads, keys: Math.max(spec.keys, threads) };
   return { ...spec, threads };
 }
@@ -146,7 +149,7 @@ export function setReads(scenario: ScenarioDoc, percent: number): Edited {
   return withFirst(scenario, { ...spec, readPercent: percent, deletePercent });
 }
 
-/** Divides the keys of the first workload evenly. A bank gets at least one account for each Region. */
+/** Splits the keys of the first workload evenly into `count` Regions. A bank gets at least one account for each Region. */
 export function setRegions(scenario: ScenarioDoc, count: number): Edited {
   if (count < 1 || count > LIMITS.regions) return 'limit';
   const [first] = withoutReaders(scenario);

@@ -35,19 +35,19 @@ const THREE_ZONES: readonly Edit[] = [
   { do: 'addServer', kind: 'capture', zone: 'az-2' },
 ];
 
-/** Few threads, since a run on production timers is long and every edit repeats it. */
+/** The workload for a layout preset. It has few threads, since a run on production timers is long and every edit repeats it. */
 const LAYOUT_LOAD: readonly Edit[] = [
   { do: 'load', load: 'bank' },
   { do: 'threads', value: 4 },
   { do: 'regions', value: 6 },
 ];
 
-/** What a new scenario begins as: three zones and a changefeed, on fast timers. */
+/** Returns the starting point of a new scenario: three zones and a changefeed, on fast timers. */
 export function newScenario(title: string): ScenarioDoc {
   return after({ ...EMPTY, title }, THREE_ZONES);
 }
 
-/** The empty cluster, or a preset of Layouts with a load. */
+/** Returns the scenario of a preset: the empty cluster, or a deployment layout with a workload. */
 export function presetScenario(preset: Preset, title: string): ScenarioDoc {
   if (preset === 'empty') return { ...EMPTY, title };
   return after({ ...presetLayout(preset), id: OWN_ID, title, untilUs: 120 * US_PER_S, rate: 2 }, LAYOUT_LOAD);
@@ -62,12 +62,12 @@ function after(start: ScenarioDoc, edits: readonly Edit[]): ScenarioDoc {
 }
 
 /**
- * A story of the library, ready to be edited: the same run under another name, without the captions, which an edit would make untrue.
- * It no longer ends when its load does, since an edit may take that away. Other documents keep theirs.
+ * Returns an editable copy of a library story: the same run under another name, without the captions, which an edit would make untrue. The
+ * copy does not stop when its workload ends, since an edit may remove that. Any other document keeps its name and captions.
  */
 export function ownCopy(scenario: ScenarioDoc, title: string): ScenarioDoc {
   const original = libraryDoc(scenario.id);
-  // After an edit, a rehearsal is no longer that of its plan.
+  // An edited rehearsal no longer matches its plan, so the plan is dropped.
   if (original === null)
     return scenario.rehearsal === undefined
       ? scenario

@@ -15,7 +15,7 @@ export function zoneOfReader({ cluster }: ScenarioDoc, reader: ReadsWorkload): Z
   return reader.az ?? cluster.clientAz;
 }
 
-/** It reads at the leader, as TiDB does by default. It brings a bank if there is none. */
+/** Adds a reader that reads from the leader, as TiDB does by default. Also adds a bank workload if there is none. */
 export function addReader(scenario: ScenarioDoc, zone: ZoneId): Edited {
   const next = firstBank(scenario) === undefined ? withBank(scenario) : scenario;
   if (typeof next === 'string') return next;
@@ -25,7 +25,7 @@ export function addReader(scenario: ScenarioDoc, zone: ZoneId): Edited {
   return { ...withTimersOfReads(next), workload: [...next.workload, reader] };
 }
 
-/** Its commands go with it. The bank stays. */
+/** Removes a reader and its commands. The bank workload stays. */
 export function removeReader(scenario: ScenarioDoc, id: string): Edited {
   const left = withCommands(
     scenario,
@@ -41,7 +41,7 @@ export function moveReader(scenario: ScenarioDoc, id: string, zone: ZoneId): Edi
   return withReader(scenario, id, (reader) => ({ ...reader, az: zone }));
 }
 
-/** A read of the present has no bound. */
+/** Changes a reader's read policy. A bounded read needs a staleness above 0. */
 export function setReadPolicy(scenario: ScenarioDoc, id: string, change: Partial<ReadPolicy>): Edited {
   return withReader(scenario, id, (reader) => {
     const next = { ...reader, ...change };
@@ -50,13 +50,16 @@ export function setReadPolicy(scenario: ScenarioDoc, id: string, change: Partial
   });
 }
 
-/** The bank takes the place of a load that the builder can make again, and joins one that it cannot. */
+/** Adds a bank workload. It replaces a workload that the builder can recreate, and runs alongside one that it cannot. */
 function withBank(scenario: ScenarioDoc): Edited {
   if (loadOf(scenario) !== null) return setLoad(scenario, 'bank');
   return { ...scenario, workload: [...scenario.workload, { ...bankLoad(1), id: freeId(scenario, 'bank-') }] };
 }
 
-/** `a`, `b`, … `z`, `aa`. One that a command still names would give that command a new meaning. */
+/**
+ * Returns an unused id from `a`, `b`, … `z`, `aa`. An id that a command still names is skipped, since reusing it would change that
+ * command's meaning.
+ */
 function freeId({ workload, commands }: ScenarioDoc, prefix = ''): string {
   for (let i = 0; ; i++) {
     const id = prefix + String.fromCodePoint(0x61 + (i % 26)).repeat(1 + Math.floor(i / 26));
@@ -65,7 +68,7 @@ function freeId({ workload, commands }: ScenarioDoc, prefix = ''): string {
   }
 }
 
-/** A saved document on fast timers may have none for reads. Its safe ts would then advance only every 20 s. */
+/** Gives reads fast timers too, if a saved document on fast timers sets none for them. Its safe ts would otherwise advance only every 20 s. */
 function withTimersOfReads(scenario: ScenarioDoc): ScenarioDoc {
   const { config } = scenario;
   const areUnset = TIMER_SETTINGS.filter(({ group }) => group === 'reads').every(

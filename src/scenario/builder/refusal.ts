@@ -1,6 +1,6 @@
 import type { ClusterSpec, ScenarioDoc } from '../document/document.ts';
 
-/** Why an edit cannot work. The page has a sentence for each. */
+/** Why the builder refuses an edit. The page has a sentence for each reason. */
 export type Refusal =
   | 'limit'
   | 'last-zone'
@@ -25,7 +25,7 @@ export type Refusal =
 
 export type Edited = ScenarioDoc | Refusal;
 
-/** A field that is `undefined` is taken out, since a document has no such values. */
+/** Changes to an object's fields. `undefined` removes a field, since a document has no such values. */
 type Changes<T> = {
   readonly [Field in keyof T]?: undefined extends T[Field] ? T[Field] | undefined : T[Field];
 };

@@ -2,10 +2,10 @@ import { DECLARATIONS } from '../../model/actions/index.ts';
 import type { Params } from '../../model/actions/declaration.ts';
 import type { ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 
-/** New names of processes and of zones (`az:az-2`). Null: it is gone. What is not listed keeps its name. */
+/** Maps processes and zones (`az:az-2`) to their new names, or to null if removed. Unlisted ones keep their names. */
 export type Renaming = ReadonlyMap<string, string | null>;
 
-/** Processes are named by their places in a list, so those behind a removed one move up. */
+/** Returns the renaming after processes are removed. Processes are named by their list index, so those after a removed one move up. */
 export function afterRemoving(
   count: number,
   isRemoved: (index: number) => boolean,
@@ -15,7 +15,7 @@ export function afterRemoving(
   return new Map(Array.from({ length: count }, (_, i) => [nameOf(i), isRemoved(i) ? null : nameOf(next++)]));
 }
 
-/** The commands go on meaning the same processes. Those about one that is gone are dropped. */
+/** Applies a renaming to a scenario's commands, so that they still mean the same processes. Commands about a removed process are dropped. */
 export function renamed(scenario: ScenarioDoc, names: Renaming): ScenarioDoc {
   return withCommands(
     scenario,
@@ -23,7 +23,7 @@ export function renamed(scenario: ScenarioDoc, names: Renaming): ScenarioDoc {
   );
 }
 
-/** `commands` are those of `scenario`, with null for each that is dropped. The healing of a dropped fault goes with it. */
+/** Replaces a scenario's commands with `commands`, which has null for each dropped one. The `heal` of a dropped fault is dropped too. */
 export function withCommands(
   scenario: ScenarioDoc,
   commands: readonly (ScenarioCommand | null)[],
@@ -71,6 +71,6 @@ function renamedCommand(command: ScenarioCommand, names: Renaming): ScenarioComm
     if (type === 'az') return [field, zone(value)];
     return [field, type === 'process' ? rename(value) : value];
   });
-  // Each field keeps its type.
+  // The cast is safe, because renaming keeps the type of each field.
   return fields.some(([, value]) => value === null) ? null : (Object.fromEntries(fields) as ScenarioCommand);
 }

@@ -7,7 +7,7 @@ import { withDistances, zonesOf } from './distances.ts';
 import { changed, type Edited, withCluster } from './refusal.ts';
 import { afterRemoving, renamed } from './renaming.ts';
 
-/** A learner is a store that holds a learner of every Region. */
+/** The kinds of servers that the builder can add. A `learner` is a store that holds a learner of every Region. */
 export const SERVER_KINDS = ['store', 'learner', 'capture', 'pd'] as const;
 export type ServerKind = (typeof SERVER_KINDS)[number];
 
@@ -15,7 +15,7 @@ export function pdZones({ pd }: ClusterSpec): readonly ZoneId[] {
   return [pd.az, ...pd.otherAzs];
 }
 
-/** With one store, in `city` or else in that of the clients. */
+/** Adds a zone with one store, in `city` or by default in the clients' city. */
 export function addZone(
   scenario: ScenarioDoc,
   city = cityOfZone(scenario, scenario.cluster.clientAz),
@@ -37,13 +37,13 @@ export function addZone(
   return addServer(city === undefined ? placed : moveToCity(placed, id, city), 'store', id);
 }
 
-/** With one zone. */
+/** Adds a city with one zone. */
 export function addCity(scenario: ScenarioDoc): Edited {
   const named = withCityNames(scenario);
   return addZone(named, freeCity(named));
 }
 
-/** "Data centre 3" is followed by "Data centre 4". Zones such as "A1" are counted within their city. */
+/** Returns the name of a new zone: "Data centre 4" after "Data centre 3". Names such as "A1" are numbered within their city. */
 function nextName(zones: ClusterSpec['azs'], last: string, number: number, city: string | undefined): string {
   const stem = /^(.*\D)\d+$/.exec(last)?.[1];
   const names =
@@ -53,7 +53,7 @@ function nextName(zones: ClusterSpec['azs'], last: string, number: number, city:
   return names.find((name) => !zones.some((zone) => zone.name === name)) ?? `AZ ${number}`;
 }
 
-/** Its servers go with it. Its readers, and what a cluster cannot do without, move to the first zone that is left. */
+/** Removes a zone and its servers. Its readers, and servers that the cluster cannot do without, move to the first remaining zone. */
 export function removeZone(scenario: ScenarioDoc, zone: ZoneId): Edited {
   const { azs: zones, stores, captures, etcd, clientAz: clientZone, recovery } = scenario.cluster;
   const home = zonesOf(scenario.cluster).find(({ id }) => id !== zone)?.id;
@@ -101,7 +101,7 @@ export function addServer(scenario: ScenarioDoc, kind: ServerKind, zone: ZoneId)
       : withCluster(scenario, {
           pd: changed(pd, {
             otherAzs: [...pd.otherAzs, zone],
-            // That of a member in the same zone, or else the lowest.
+            // The new member gets the priority of a member in the same zone, or else the lowest.
             priorities: pd.priorities && [
               ...pd.priorities,
               pd.priorities[pdZones(scenario.cluster).indexOf(zone)] ?? 0,
@@ -114,7 +114,7 @@ export function addServer(scenario: ScenarioDoc, kind: ServerKind, zone: ZoneId)
   });
 }
 
-/** `index` counts in `stores`, in `captures` or among the members of PD. */
+/** Removes a server. `index` is its position in `stores`, in `captures` or among PD's members. */
 export function removeServer(scenario: ScenarioDoc, kind: ServerKind, index: number): Edited {
   const removers = {
     store: removeStores,
@@ -129,12 +129,12 @@ export function setReplicas(scenario: ScenarioDoc, replicas: number): Edited {
   if (scenario.cluster.placement?.rules !== undefined) return 'rules-decide';
   if (replicas < 1 || replicas > LIMITS.replicas) return 'limit';
   if (replicas > votingStores(scenario.cluster.stores).length) return 'too-few-stores';
-  // An imported cluster has the number in PD's settings too.
+  // An imported cluster has the number of replicas in PD's settings too, so that is reset.
   const config = { ...scenario.config, pd: { ...scenario.config.pd, maxReplicas: 0 } };
   return withCluster({ ...scenario, config }, { replicas, regions: undefined });
 }
 
-/** Null: leaders may be anywhere. */
+/** Sets the zone that should have the leaders; null lets them be anywhere. */
 export function setLeaderZone(scenario: ScenarioDoc, zone: ZoneId | null): Edited {
   if (zone !== null && scenario.cluster.placement?.rules !== undefined) return 'rules-decide';
   if (zone !== null && !votingStores(scenario.cluster.stores).some((store) => store.az === zone))

@@ -6,7 +6,10 @@ import { aftermathUs, isContinuation } from './continuation.ts';
 import type { Beat, ScenarioDoc } from './document.ts';
 
 const ADDED = 'caption-';
-/** That is 64 s on fast timers, for which an author would watch five minutes at the usual speed. */
+/**
+ * How many `aftermathUs` periods a caption's event is awaited. That is 64 s on fast timers, or five minutes of watching at the default
+ * speed.
+ */
 const AWAITED_AFTERMATHS = 8;
 
 /** True of a caption that somebody wrote on the page. */
@@ -21,10 +24,13 @@ export function newCaptionId(beats: readonly Beat[]): string {
   return `${ADDED}${number}`;
 }
 
-/** The events that a caption counts. */
+/** The pattern of the trace events that a caption waits for. */
 export type EventPattern = Omit<Extract<Beat['on'], { kind: unknown }>, 'nth'>;
 
-/** Narrower than the log's filters, which also show what merely touches a Region or a process. */
+/**
+ * True if a record matches a caption's pattern. This is stricter than the log's filters, which also show events that merely touch a Region
+ * or a process.
+ */
 export function matchesPattern(
   { kind, region, process, role }: EventPattern,
   { by, event }: TraceRecord,
@@ -37,14 +43,14 @@ export function matchesPattern(
   );
 }
 
-/** When a caption was shown; null while that is not known. */
+/** Returns the time at which a caption is shown; null while that is not known. */
 export function momentOf({ id, on }: Beat, marks: readonly MarkRow[]): SimTime | null {
   return 'at' in on ? on.at : (marks.find(({ beat }) => beat === id)?.at ?? null);
 }
 
 /**
- * The last moment at which a caption's event still makes a stop, given the `moments` of the captions. A run that was clicked in lasts
- * an hour, so an event is awaited only for a while after the last command or stop.
+ * Returns the latest time at which a caption's event still stops a lesson, given the captions' `moments`. A run that a user has acted in
+ * lasts an hour, so an event is awaited only for a while after the last command or stop.
  */
 export function captionHorizon(
   { commands, beats, config }: ScenarioDoc,
@@ -58,7 +64,10 @@ export function captionHorizon(
   return last + waitUs;
 }
 
-/** Ends a search at the horizon. What it has seen beyond does not count, so that the document alone decides the stops. */
+/**
+ * Ends the search for caption times at `captionHorizon`. Events found after it are discarded, so that the document alone decides where a
+ * lesson stops.
+ */
 export function withinHorizon(run: ScenarioDoc, times: CaptionTimes): CaptionTimes {
   const horizon = captionHorizon(run, times.at);
   if (times.reached < horizon) return times;

@@ -5,7 +5,7 @@ import type { ScenarioDoc } from './document.ts';
 import { usesRawKeys } from './raw-delays.ts';
 import { timersOf } from './timers.ts';
 
-/** tiflow: pkg/orchestrator/reactor_state.go, defaultCaptureRemoveTTL. */
+/** TiCDC's minimum wait after a capture's lease has ended (tiflow: pkg/orchestrator/reactor_state.go, defaultCaptureRemoveTTL). */
 const REMOVE_TTL_MIN_US = 5 * US_PER_S;
 
 /** The settings of a document's captures. Those that replicate tables are TiCDC, which waits beyond the lease of a lost capture. */

@@ -8,7 +8,10 @@ export interface City {
   readonly zones: readonly ZoneId[];
 }
 
-/** In the order of their first zones. A zone that names no city joins the first with a zone nearby, or is one of its own. */
+/**
+ * Groups the zones into cities, ordered by their first zones. A zone that names no city joins the first city with a zone nearby, or forms
+ * its own.
+ */
 export function citiesOf(scenario: ScenarioDoc): City[] {
   const cities = new Map<string, ZoneId[]>();
   const { azs } = scenario.cluster;
@@ -28,7 +31,7 @@ export function labelsIn({ azs }: ClusterSpec, zone: ZoneId, own: Labels | undef
   return city === undefined ? own : { city, ...own };
 }
 
-/** The stores of a document as PD sees them. */
+/** Returns a cluster's stores as PD sees them, with the `city` label of their zones. */
 export function storesWithCities(cluster: ClusterSpec): StoreSpec[] {
   return cluster.stores.map((store) => {
     const labels = labelsIn(cluster, store.az, store.labels);

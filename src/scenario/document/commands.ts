@@ -1,14 +1,14 @@
 import type { SimTime } from '../../model/time.ts';
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 
-/** By their moments; those at one moment stay in the order in which they were written. */
+/** Sorts commands by time. Those with the same time keep the order in which they were written. */
 export function inOrder(commands: readonly ScenarioCommand[]): ScenarioCommand[] {
   return commands.toSorted((a, b) => a.at - b.at);
 }
 
 /**
- * The first moment at which two lists of commands, each in order, want different things; Infinity when they are the
- * same. Before it the two runs are one.
+ * Returns the first time at which two sorted lists of commands differ; Infinity if they are the same. Until then the two runs are
+ * identical.
  */
 export function firstDifference(a: readonly ScenarioCommand[], b: readonly ScenarioCommand[]): SimTime {
   const length = Math.max(a.length, b.length);
@@ -31,13 +31,13 @@ export function isNotIn(commands: readonly ScenarioCommand[]): (command: Scenari
   return (command) => !(byMoment.get(command.at) ?? []).some((known) => sameCommand(known, command));
 }
 
-/** The run that a scenario's captions were written for. */
+/** The original run, before a visitor's changes, for which a scenario's captions were written. */
 export interface Original extends ScenarioDoc {
-  /** The commands that no visitor added; by default its own. A link of an earlier release has the script of that time. */
+  /** The commands that no visitor added; by default the scenario's own. A link from an earlier release has that release's script. */
   readonly script?: readonly ScenarioCommand[];
 }
 
-/** Tells the commands that a visitor added. While the original is unknown, there are none. */
+/** Returns a test for whether a visitor added a command. While the original is unknown, it is false for all. */
 export function isAddedTo(original: Original | null): (command: ScenarioCommand) => boolean {
   return original === null ? () => false : isNotIn(original.script ?? original.commands);
 }
@@ -47,7 +47,7 @@ export function clickIndexes(commands: readonly ScenarioCommand[], original: Ori
   return commands.flatMap((command, index) => (isAdded(command) ? [index] : []));
 }
 
-/** Fields by name, so that the order in which they were written does not count. */
+/** Serializes a command with its fields sorted by name, so that the order in which they were written does not matter. */
 function canonical(value: object): string {
   const fields = Object.entries(value).filter(([, field]) => field !== undefined);
   fields.sort(([a], [b]) => (a < b ? -1 : 1));

@@ -5,7 +5,10 @@ import { LIMITS } from './limits.ts';
 
 /** How long a run with the command `continueRun` lasts. */
 
-/** Time for an election and a lease to run out, and for what waited to catch up. */
+/**
+ * How many election timeouts a run goes on after its last command: enough for an election and a lease to expire, and for waiting work to
+ * catch up.
+ */
 const AFTERMATH_ELECTIONS = 4;
 const AFTERMATH_MIN_US = 8 * US_PER_S;
 
@@ -13,29 +16,32 @@ export function isContinuation(command: { readonly do: string } | undefined): bo
   return command?.do === 'continueRun';
 }
 
-/** Infinity if the run is not continued. */
+/** Returns the time of the first `continueRun` command; Infinity if there is none. */
 export function continuedAt(commands: readonly ScenarioCommand[]): SimTime {
   return commands.find(isContinuation)?.at ?? Infinity;
 }
 
-/** A run drains before a continuation just as it did without one, so that its past stays the same. */
+/**
+ * True if the run cannot drain while this command is pending. A run drains before a `continueRun` just as it did without one, so that its
+ * past stays the same.
+ */
 export function keepsFromDraining(command: ScenarioCommand): boolean {
   return command.do !== 'continueRun' || command.script !== undefined;
 }
 
-/** The end of a run that somebody steers, who stops it by leaving. */
+/** Returns the end time of an interactive run. A continued run lasts as long as possible, since the user ends it by leaving. */
 export function openEndOf({ commands, untilUs }: Pick<ScenarioDoc, 'commands' | 'untilUs'>): SimTime {
   return commands.some(isContinuation) ? LIMITS.untilUs : untilUs;
 }
 
-/** The end of a run that nobody steers: soon after its last command and `moment`. */
+/** Returns the end time of a headless run. A continued run ends soon after its last command and `moment`. */
 export function batchEndOf({ commands, untilUs, config }: ScenarioDoc, moment: SimTime | null): SimTime {
   if (!commands.some(isContinuation)) return untilUs;
 
   return Math.min(LIMITS.untilUs, Math.max(moment ?? 0, commands.at(-1)?.at ?? 0) + aftermathUs(config));
 }
 
-/** The moment that a link to a continued run needs, to end headless at its `untilUs`. Null for any other run. */
+/** Returns the time that a link to a continued run must name, so that a headless replay ends at its `untilUs`. Null for any other run. */
 export function momentForEnd({ commands, untilUs, config }: ScenarioDoc): SimTime | null {
   return commands.some(isContinuation) ? Math.max(0, untilUs - aftermathUs(config)) : null;
 }

@@ -5,13 +5,13 @@ import type { Setting } from '../../model/settings/setting.ts';
 import { US_PER_S } from '../../model/time.ts';
 import type { ClusterSpec } from './document.ts';
 
-/** Settings a document starts from: what the real systems ship with. */
+/** The default settings of a document: the values that the real systems ship with. */
 export const DEFAULT_CONFIG: SystemConfig = valuesOf('real');
 
 /**
- * The same system with its slow clocks sped up, so that a person sees an election in seconds and not in half a
- * minute. Ten times where nothing else is said, which keeps the ratios the protocols depend on (lease below the
- * shortest election timeout, safe interval as long as the causal cache is ahead). A story that uses it says so.
+ * The settings with fast timers, so that a viewer sees an election in seconds instead of half a minute. Most are ten times faster, which
+ * keeps the ratios that the protocols depend on (lease below the shortest election timeout, safe interval as long as the causal cache is
+ * ahead). A story that uses them says so.
  */
 export const WATCHABLE_CONFIG: SystemConfig = valuesOf('watchable');
 
@@ -20,11 +20,11 @@ function valuesOf(which: 'real' | 'watchable'): SystemConfig {
     const own = Object.entries<Setting<unknown>>(settings);
     return [server, Object.fromEntries(own.map(([name, setting]) => [name, setting[which]]))];
   });
-  // The type of a configuration is made from the same list.
+  // The cast is safe, because `SystemConfig` is derived from the same `SETTINGS`.
   return Object.fromEntries(groups) as SystemConfig;
 }
 
-/** Three zones with a store each, one Region on all of them, nobody captures. */
+/** The default cluster: three zones with one store each, one Region on all of them, and no captures. */
 export const DEFAULT_CLUSTER: ClusterSpec = {
   azs: [
     { id: 'az-1', name: 'AZ 1' },
@@ -58,7 +58,10 @@ export const DEFAULT_RUN = {
   rate: 0.2,
 } as const;
 
-/** New documents name this scheduler of a stock PD. It cannot be a default, since saved documents leave their defaults out. */
+/**
+ * Switches on `evict-slow-store`, which a stock PD runs, for a new document. It cannot be a default, since saved documents omit their
+ * defaults.
+ */
 export function withSlowStoreEviction(config: SystemConfig): SystemConfig {
   const { pd } = config;
   const schedulers = PD_SCHEDULERS.filter(

@@ -6,7 +6,7 @@ import { DEFAULT_CONFIG, WATCHABLE_CONFIG } from './defaults.ts';
  * that were saved before these settings existed name none of them, and must stay on fast timers.
  */
 
-/** The times of a handshake follow the keepalive. */
+/** Returns the default handshake timers: the fast ones if the keepalive is fast, otherwise those of production. */
 export function defaultHandshakes({ keepaliveTimeoutUs }: NetConfig): Partial<NetConfig> {
   const isFast = keepaliveTimeoutUs <= WATCHABLE_CONFIG.net.keepaliveTimeoutUs;
   const { connectTimeoutUs, captureConnectTimeoutUs, connectRetryUs } = (
@@ -15,13 +15,16 @@ export function defaultHandshakes({ keepaliveTimeoutUs }: NetConfig): Partial<Ne
   return { connectTimeoutUs, captureConnectTimeoutUs, connectRetryUs };
 }
 
-/** The pace of PD's schedulers follows the time after which PD misses a store. Imported clusters have a patrol of their own. */
+/**
+ * Returns the default interval of PD's schedulers: fast if `storeDisconnectedUs` is. It does not depend on the patrol, since imported
+ * clusters set their own.
+ */
 function defaultPace({ storeDisconnectedUs }: PdConfig): Partial<PdConfig> {
   const isFast = storeDisconnectedUs <= WATCHABLE_CONFIG.pd.storeDisconnectedUs;
   return { scheduleIntervalUs: (isFast ? WATCHABLE_CONFIG : DEFAULT_CONFIG).pd.scheduleIntervalUs };
 }
 
-/** The settings that a document with this configuration may leave out. */
+/** Returns the default settings for a document with this configuration, which are those that it may omit. */
 export function defaultsFor({ net, pd }: SystemConfig): SystemConfig {
   return {
     ...DEFAULT_CONFIG,
@@ -30,7 +33,10 @@ export function defaultsFor({ net, pd }: SystemConfig): SystemConfig {
   };
 }
 
-/** `written` is the same configuration as it stands in the document, and has passed the schema. */
+/**
+ * Fills in the defaults that depend on other timers. `written` is the same configuration as the document wrote it, and has passed the
+ * schema.
+ */
 export function withDependentDefaults(config: SystemConfig, written: unknown): SystemConfig {
   const { net = {}, pd = {} } = (written ?? {}) as { net?: object; pd?: object };
   const missingIn = (group: object, defaults: object) =>

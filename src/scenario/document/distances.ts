@@ -3,7 +3,7 @@ import { WAITS_US } from '../../model/journal.ts';
 import { writesRawKeys } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
 
-/** Zones that are nearer than this are in one city, and the page does not mention their distance. */
+/** The round trip below which two zones count as one city, and the page does not mention their distance. */
 export const FAR_US = 5_000;
 
 export function roundTripUs({ cluster, config }: ScenarioDoc, a: ZoneId, b: ZoneId): number {
@@ -12,14 +12,14 @@ export function roundTripUs({ cluster, config }: ScenarioDoc, a: ZoneId, b: Zone
   return own?.roundTripUs ?? 2 * config.net.crossAzUs;
 }
 
-/** The longest of `cluster.distances`; 0 without any. */
+/** Returns the longest round trip in `cluster.distances`; 0 without any. */
 export function farthestUs({ cluster }: ScenarioDoc): number {
   return Math.max(0, ...(cluster.distances ?? []).map((distance) => distance.roundTripUs));
 }
 
 /**
- * A write that takes longer has waited for something other than distance. A raw write needs two round trips: to its leader, and from there
- * to a majority. A transaction needs those twice, two for timestamps, and two for its reads.
+ * Returns the latency above which a write has waited for something other than distance. A raw write needs two round trips: to its leader,
+ * and from there to a majority. A transaction needs those twice, two for timestamps, and two for its reads.
  */
 export function waitsUsOf(scenario: ScenarioDoc): number {
   return (

@@ -36,7 +36,7 @@ export interface ScenarioDoc {
   readonly config: SystemConfig;
   /** Protocol rules that are switched off or on. */
   readonly rules: RuleSet;
-  /** Lowers limits of the servers, such as the size of a chunk. Absent: all have their usual values. */
+  /** Lowers limits of the servers, such as the size of a chunk. Absent: all have their default values. */
   readonly limits?: LoweredLimits;
   /** What the clients do. */
   readonly workload: readonly WorkloadSpec[];
@@ -97,12 +97,12 @@ export interface ClusterSpec {
    * system.
    */
   readonly etcd: {
-    /** The zone in which it runs. */
+    /** The zone in which etcd runs. */
     readonly az: string;
   } | null;
   /** The captures: the TiCDC processes that run changefeeds. */
   readonly captures: readonly {
-    /** The zone in which it runs. */
+    /** The zone in which the capture runs. */
     readonly az: string;
   }[];
   /** The zone in which the clients run. */
@@ -114,15 +114,15 @@ export interface ClusterSpec {
   readonly clients: number;
   /** The downstream cluster, or `null` for none. The ids of its stores start at 101, and those of its Regions at 1001. */
   readonly recovery: {
-    /** How many stores it has. */
+    /** How many stores the downstream cluster has. */
     readonly stores: number;
-    /** Replicas of each of its Regions. */
+    /** Replicas of each downstream Region. */
     readonly replicas: number;
-    /** The zone in which it runs. */
+    /** The zone in which the downstream cluster runs. */
     readonly az: string;
-    /** The user keys between its initial Regions. Absent: it begins with one Region. */
+    /** The user keys between the initial downstream Regions. Absent: there is one Region. */
     readonly splitKeys?: readonly string[];
-    /** How long it keeps replaced versions; absent: `config.pd.gcLifeTimeUs`, as upstream. */
+    /** How long the downstream cluster keeps replaced versions; absent: `config.pd.gcLifeTimeUs`, as upstream. */
     readonly gcLifeTimeUs?: number;
   } | null;
   /** The changefeeds. Each replicates a range of keys to a target. */
@@ -151,7 +151,7 @@ export interface ZoneSpec {
 export interface Distance {
   /** The ids of two zones, in any order. */
   readonly between: readonly string[];
-  /** The round trip between them, as ping reports it. A message takes half of it. */
+  /** The round trip between the two zones, as ping reports it. A message takes half of it. */
   readonly roundTripUs: number;
 }
 
@@ -169,59 +169,56 @@ export interface PlacementSpec extends Isolation {
 export interface StoreSpec {
   /** The store's zone, which is also its label `zone`. */
   readonly az: string;
-  /** Its other labels, such as `{"host": "h1"}` or `{"engine": "tiflash"}`. */
+  /** The store's other labels, such as `{"host": "h1"}` or `{"engine": "tiflash"}`. */
   readonly labels?: Labels;
-  /** Whether it holds a learner of every Region and no voter, as a TiFlash store does. */
+  /** Whether the store holds a learner of every Region and no voter, as a TiFlash store does. */
   readonly learners?: boolean;
   /** Replaces `config.cdc.rawResolvedTs` for this store. */
   readonly rawResolvedTs?: RawResolvedTs;
-  /** Its disk. Absent: it never fills, and only the size of its replicas counts in its region score. */
+  /** The store's disk. Absent: it never fills, and only the size of the replicas counts in the region score. */
   readonly disk?: DiskSpec;
-  /** Its region score is divided by this (pd-ctl `store weight`). Absent: 1. */
+  /** The store's region score is divided by this (pd-ctl `store weight`). Absent: 1. */
   readonly regionWeight?: number;
   /** Replaces `config.pd.storeLimitPerMinute` for this store. */
   readonly limits?: StoreLimits;
-  /**
-   * Whether PD counts it as down from the start, until its first heartbeat. That comes at once unless a command kills the
-   * store.
-   */
+  /** Whether PD counts the store as down from the start, until its first heartbeat. That comes at once unless a command kills the store. */
   readonly down?: boolean;
-  /** Whether PD is emptying it from the start. Its limit on removals is then lifted, unless `limits` gives one. */
+  /** Whether PD is emptying the store from the start. Its limit on removals is then lifted, unless `limits` gives one. */
   readonly offline?: boolean;
-  /** Its id in the real cluster from which the document was imported. */
+  /** The store's id in the real cluster from which the document was imported. */
   readonly realId?: number;
 }
 
 /** A Region at the start of the run. Replicas are named by the ids of their stores. */
 export interface RegionSpec {
-  /** The stores that hold its voters. */
+  /** The stores that hold the Region's voters. */
   readonly voters: readonly number[];
-  /** The stores that hold its learners. */
+  /** The stores that hold the Region's learners. */
   readonly learners?: readonly number[];
   /** Replicas that PD believes to be behind, until the leader reports. */
   readonly pending?: readonly number[];
   /** The voter that campaigns at once; 0: none does before its election timeout. */
   readonly leader: number;
-  /** Its size in MiB. This data counts in heartbeats and snapshots, but nobody can read it. */
+  /** The Region's size in MiB. This data counts in heartbeats and snapshots, but cannot be read. */
   readonly mib: number;
-  /** How many keys PD is told that this data has. */
+  /** The Region's number of keys, as reported to PD. */
   readonly keys: number;
-  /** Its id in the real cluster from which the document was imported. */
+  /** The Region's id in the real cluster from which the document was imported. */
   readonly realId?: number;
-  /** How many real Regions it stands for, from `realId` on in key order. Absent: one. */
+  /** How many real Regions this Region represents, from `realId` on in key order. Absent: one. */
   readonly standsFor?: number;
 }
 
 export interface ChangefeedSpec extends Precautions {
-  /** Its name in actions and reports. */
+  /** The changefeed's name in actions and reports. */
   readonly id: string;
-  /** When it is created; 0: at the start. */
+  /** When the changefeed is created; 0: at the start. */
   readonly atUs: number;
-  /** The first user key of its range; `""`: the beginning of the key space. */
+  /** The first user key of the changefeed's range; `""`: the beginning of the key space. */
   readonly startKey: string;
-  /** The user key before which its range ends; `""`: the end of the key space. */
+  /** The user key before which the changefeed's range ends; `""`: the end of the key space. */
   readonly endKey: string;
-  /** Into how many spans its range is divided. Each is replicated by one capture at a time. A real TiKV-CDC makes only one. */
+  /** Into how many spans the changefeed's range is divided. Each is replicated by one capture at a time. A real TiKV-CDC makes only one. */
   readonly spans: number;
   /**
    * Counts `atUs` from a moment of the workload, so that a story means the same at any size. `first-puts`: when every thread of
@@ -230,20 +227,23 @@ export interface ChangefeedSpec extends Precautions {
    */
   readonly after?: 'first-puts' | 'workload';
   /**
-   * Rules that choose among the tables of its range by name, such as `bank.*` and `!bank.audit` (TiCDC: `filter.rules`).
+   * Rules that choose among the tables of the changefeed's range by name, such as `bank.*` and `!bank.audit` (TiCDC: `filter.rules`).
    * Absent: all.
    */
   readonly filter?: readonly string[];
-  /** The URI of its target (docs/protocols/sinks.md). Absent: the downstream cluster. */
+  /** The URI of the changefeed's target (docs/protocols/sinks.md). Absent: the downstream cluster. */
   readonly sink?: string;
   /** A time on PD's clock. Once everything up to it has arrived, the changefeed is finished. Absent: it goes on. */
   readonly targetTs?: number;
   /**
-   * Whether it replicates in both directions. The downstream cluster then runs a changefeed `ID-back` of the same tables, and
+   * Whether the changefeed replicates in both directions. The downstream cluster then runs a changefeed `ID-back` of the same tables, and
    * neither carries what the other wrote (TiCDC: `bdr-mode`).
    */
   readonly bdrMode?: boolean;
-  /** User keys at which its spans are divided as well. Each span writes its part of a transaction by itself, as each table does in TiCDC. */
+  /**
+   * Further user keys at which the changefeed's spans are divided. Each span writes its part of a transaction by itself, as each table does
+   * in TiCDC.
+   */
   readonly splitKeys?: readonly string[];
 }
 
@@ -256,28 +256,28 @@ export interface ChurnSpec {
   readonly do: 'split' | 'merge' | 'transfer';
   /** When the repetitions begin. */
   readonly startAtUs: number;
-  /** The time between two of them. */
+  /** The time between two repetitions. */
   readonly everyUs: number;
-  /** How many there are at most. */
+  /** The most repetitions. */
   readonly count: number;
 }
 
 /** A caption that is shown at a time, or when an event of the trace happens. */
 export interface Beat {
-  /** The beat's name. */
+  /** The caption's name. */
   readonly id: string;
   /** The text that is shown. */
   readonly caption: string;
-  /** When it is shown. Give either `at`, or `kind` with the fields that narrow it. */
+  /** When the caption is shown. Give either `at`, or `kind` with the fields that narrow it. */
   readonly on:
     | {
-        /** The time at which it is shown. */
+        /** The time at which the caption is shown. */
         readonly at: number;
       }
     | {
-        /** The kind of event at which it is shown. */
+        /** The kind of event at which the caption is shown. */
         readonly kind: TraceKind;
-        /** Which of the matching events it waits for; 1 is the first. */
+        /** Which of the matching events the caption waits for; 1 is the first. */
         readonly nth: number;
         /** Only events of this Region match. */
         readonly region?: number;
@@ -286,7 +286,10 @@ export interface Beat {
         /** Only a change to this Raft role matches. With `raft.role-changed`, `nth` then counts elections. */
         readonly role?: 'leader';
       };
-  /** What it points at in a lesson, such as `store:2` or `region:3`. The phrase between `**` and `**` in the caption is then highlighted too. */
+  /**
+   * What the caption points at in a lesson, such as `store:2` or `region:3`. The phrase between `**` and `**` in the caption is then
+   * highlighted too.
+   */
   readonly points?: string;
   /** The label of a lesson's button, which plays on to the next caption. */
   readonly button?: string;

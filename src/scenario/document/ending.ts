@@ -1,6 +1,9 @@
 import type { ScenarioCommand, ScenarioDoc } from './document.ts';
 
-/** The steps of a script that take the data to the second cluster, each of which needs the one before. A drill is not among them. */
+/**
+ * Returns the commands of a script that move the data to the downstream cluster, each of which depends on the one before. A drill is not
+ * included.
+ */
 export function endingOf({ commands, untilUs }: ScenarioDoc): readonly ScenarioCommand[] {
   const disaster = commands.find((command) => command.do === 'disaster')?.at ?? Infinity;
   return commands.filter((command) => {

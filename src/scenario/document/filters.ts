@@ -2,7 +2,7 @@ import { initialTables, qualified } from '../../model/catalogue.ts';
 import { filterAccepts, splitRules } from '../../model/table-filter.ts';
 import type { ScenarioDoc } from './document.ts';
 
-/** Filters that choose none of the tables that the document ever names, and rules that match none: most likely a slip. */
+/** Returns warnings for table filters that select none of the document's tables, and for rules that match none. Both are most likely typos. */
 export function filterWarnings(
   { cluster, workload, commands }: ScenarioDoc,
   executed: number,

@@ -1,12 +1,12 @@
 import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioDoc } from './document.ts';
 
-/** The document was made of a real cluster. */
+/** True if the scenario was imported from a real cluster. */
 export function isImported(scenario: ScenarioDoc | null): boolean {
   return scenario?.cluster.regions?.[0]?.realId !== undefined;
 }
 
-/** How many real Regions a Region of the run stands for. One that a split has made counts once. */
+/** Returns how many real Regions a Region of the run represents. One that a split created counts as one. */
 export function weightOf({ cluster }: ScenarioDoc, region: RegionId): number {
   return cluster.regions?.[region - 1]?.standsFor ?? 1;
 }
@@ -24,7 +24,7 @@ export function storesAtStart({
   return stores;
 }
 
-/** The plan that the document rehearses is a rolling restart. */
+/** True if the plan that the scenario rehearses is a rolling restart. */
 export function rehearsesRestart({ rehearsal, commands }: ScenarioDoc): boolean {
   return (
     rehearsal?.replicas === 0 &&

@@ -8,7 +8,7 @@ import { SCENARIO_SCHEMA } from './schema.ts';
 export function jsonSchemaText(): string {
   const schema = toJsonSchema(SCENARIO_SCHEMA, {
     typeMode: 'input',
-    // Code cannot be converted. The parts of `schema-parts.ts` say in their metadata what theirs checks.
+    // Validation code cannot be converted to JSON Schema, so the parts in `schema-parts.ts` describe their checks in metadata.
     overrideAction: ({ jsonSchema }) => jsonSchema,
   });
   return `${JSON.stringify({ $schema: schema.$schema, title: 'Raftide scenario', ...schema }, null, 2)}\n`;

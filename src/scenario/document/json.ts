@@ -3,7 +3,7 @@ import { fail, ok } from '../../base/result.ts';
 
 /** Parses JSON that a person has edited, or copied with its Markdown fence. A mistake is reported with its line and column. */
 export function parseJson(text: string): Result<unknown> {
-  // The lines stay where they are.
+  // Blanks out Markdown fences without removing their lines, so that line numbers stay right.
   const json = text.replaceAll(/^```\w*[ \t]*$/gm, '');
   try {
     return ok(JSON.parse(json));
@@ -23,7 +23,7 @@ interface Mistake {
 
 const SPACE = /[ \t\r\n]*/y;
 const BARE_VALUE = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
-/** A run of plain characters, or one escape. Matching a whole string at once could overflow the stack. */
+/** Matches a run of plain characters in a JSON string, or one escape. Matching a whole string at once could overflow the stack. */
 const STRING_PART = /[ !#-[\]-\uffff]+|\\["\\/bfnrt]|\\u[\da-fA-F]{4}/y;
 
 /** Finds where a text that `JSON.parse` refused leaves JSON's grammar. It keeps its own stack, since the text may be nested deeply. */
@@ -41,7 +41,7 @@ function firstMistake(json: string): Mistake {
     at++;
     return true;
   };
-  // These two return what they expected in vain, or null.
+  // These two parsers return a description of what they expected but did not find, or null on success.
   const restOfString = () => {
     while (take(STRING_PART));
     if (json[at] === '\\') return 'an escape such as \\n or \\\\';

@@ -2,7 +2,10 @@ import type { ZoneId } from '../../model/ids.ts';
 import { DEFAULT_CLUSTER } from './defaults.ts';
 import type { ClusterSpec } from './document.ts';
 
-/** What a document does not place stands in the default zones. Where it has other zones, it stands in those, in their order. */
+/**
+ * Places the servers that a document does not place itself. They are in the default zones, or, if the document has other zones, in those in
+ * their order.
+ */
 export function inOwnZones(cluster: ClusterSpec, written: unknown): ClusterSpec {
   const { azs: zones, stores, pd, etcd, clientAz: clientZone } = cluster;
   const own = (zone: ZoneId): ZoneId => {

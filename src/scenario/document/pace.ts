@@ -1,18 +1,18 @@
 import type { SystemConfig } from '../../model/config.ts';
 import { DEFAULT_CONFIG } from './defaults.ts';
 
-/** A setting that a document has differently from the real systems. Durations are in µs, as their names say. */
+/** A setting in which a document differs from the real systems. Durations are in µs, as their names say. */
 export interface Departure {
-  /** As in `--set`: `config.raft.tickUs`. */
+  /** The setting's path as for `--set`, such as `config.raft.tickUs`. */
   readonly path: string;
   readonly real: number | boolean | string;
   readonly here: number | boolean | string;
 }
 
 export interface Pace {
-  /** How many times faster the middle one of the changed clocks runs; 1 when none runs faster. */
+  /** The median speedup of the timers that are faster than in production; 1 if none is. */
   readonly factor: number;
-  /** Durations first, then everything else, each in the order of the configuration. */
+  /** The changed settings: durations first, then the others, each in the order of the configuration. */
   readonly departures: readonly Departure[];
 }
 

@@ -15,12 +15,12 @@ import { dropSecrets } from './secrets.ts';
 import { upgrade } from './upgrades.ts';
 import { validate } from './validate.ts';
 
-/** A document as it was read. `droppedSecrets` names the fields from which a password, key or token was removed, if any. */
+/** The result of parsing a document. `droppedSecrets` names the fields from which a password, key or token was removed, if any. */
 export type ParsedScenario = Result<ScenarioDoc> & { readonly droppedSecrets?: readonly string[] };
 
 /**
- * Reads a sparse document of any version: upgrades it, fills in the defaults, checks the shape and then what shape
- * cannot say. A failure is one line naming the path in the document and what was expected there.
+ * Parses a sparse document of any version: upgrades it, fills in the defaults, and validates its shape and then its consistency. An error
+ * is one line with the path in the document and what was expected there.
  */
 export function parseScenario(json: unknown): ParsedScenario {
   if (typeof json !== 'object' || json === null || Array.isArray(json)) {
@@ -40,7 +40,10 @@ export function parseScenario(json: unknown): ParsedScenario {
   return dropped.length === 0 ? ok(scenario) : { ...ok(scenario), droppedSecrets: dropped };
 }
 
-/** {@link parseScenario} of a document that has just been edited. A secret is refused here, since its author can leave it out. */
+/**
+ * Like {@link parseScenario}, for a document that has just been edited. A secret is refused instead of dropped, since its author can remove
+ * it.
+ */
 export function parseEdited(json: unknown): Result<ScenarioDoc> {
   const parsed = parseScenario(json);
   return parsed.droppedSecrets === undefined
@@ -48,7 +51,7 @@ export function parseEdited(json: unknown): Result<ScenarioDoc> {
     : fail(`${parsed.droppedSecrets.join(', ')}: ${SECRET_REFUSED}`);
 }
 
-/** {@link parseScenario} of a text; `source` names it in the message about broken JSON. */
+/** Like {@link parseScenario}, for JSON text. `source` names the text in error messages. */
 export function parseScenarioText(source: string, json: string): ParsedScenario {
   const value = parseJson(json);
   const parsed = value.ok ? parseScenario(value.value) : value;

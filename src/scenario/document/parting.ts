@@ -12,7 +12,10 @@ export function partingOf(a: ScenarioDoc, b: ScenarioDoc): SimTime {
   return samePlain(rest(a), rest(b)) ? firstDifference(inOrder(a.commands), inOrder(b.commands)) : 0;
 }
 
-/** Whether a run ends before the difference between two scenarios can show. One that is at rest has nothing left to show. */
+/**
+ * True if a run ends before the difference between two scenarios can have an effect. A run that is at rest does not count, since nothing
+ * more would happen.
+ */
 export function endsTooSoon(a: ScenarioDoc, b: ScenarioDoc, { atMs, atRest }: Outcome): boolean {
   const from = partingOf(a, b);
   return !atRest && from !== Infinity && atMs * US_PER_MS - from < OBSERVED_US;

@@ -1,4 +1,4 @@
-/** `['cluster', 'stores', 1, 'az']` as `cluster.stores[1].az`. */
+/** Formats a path such as `['cluster', 'stores', 1, 'az']` as `cluster.stores[1].az`. */
 export function pathText(path: readonly unknown[]): string {
   let text = '';
   for (const step of path) {
@@ -14,7 +14,7 @@ export function expected(path: Path, what: string, got: unknown): string {
   return `${pathText(path)}: expected ${what}, got ${JSON.stringify(got)}`;
 }
 
-/** Index of the first value that stood before, −1 when all differ. */
+/** Returns the index of the first value that repeats an earlier one; −1 if all differ. */
 export function firstDuplicate(values: readonly string[]): number {
   return values.findIndex((value, i) => values.indexOf(value) < i);
 }

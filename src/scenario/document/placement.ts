@@ -4,18 +4,18 @@ import type { Isolation, RuleList } from '../../model/placement/rules.ts';
 import { buildRuleList, defaultRule, leaderZoneRules } from '../../model/placement/rules.ts';
 import type { ClusterSpec, StoreSpec } from './document.ts';
 
-/** A store's labels with its zone. */
+/** Returns the store with its zone added to its labels. */
 export function labelled<S extends Pick<StoreSpec, 'az' | 'labels'>>(store: S): S & Labelled {
   return { ...store, labels: { ...store.labels, zone: store.az } };
 }
 
-/** Of the default rule. Replicas are spread over zones unless the document names other labels. */
+/** Returns the isolation settings of the default placement rule. Replicas are spread over zones unless the document names other labels. */
 export function isolationOf({ placement = {} }: ClusterSpec): Isolation {
   const { locationLabels = ['zone'], isolationLevel = '' } = placement;
   return { locationLabels, isolationLevel };
 }
 
-/** The rules that hold at the start, over encoded keys; null where the document says nothing about placement. */
+/** Returns the initial placement rules, over encoded keys; null if the document says nothing about placement. */
 export function firstRules(cluster: ClusterSpec): RuleList | null {
   const { placement, leaderAz: leaderZone, replicas, stores } = cluster;
   if (placement?.rules !== undefined) {

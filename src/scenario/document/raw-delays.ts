@@ -6,8 +6,8 @@ import { writesRawKeys } from '../workloads/traits.ts';
 import type { ScenarioDoc } from './document.ts';
 
 /**
- * Which of RawKV's two delays a document pays (docs/protocols/timestamps.md#extra-lag-of-rawkv). Commands have no say: one that is
- * added to a run must not change its past.
+ * Returns which of RawKV's two delays apply to a scenario (docs/protocols/timestamps.md#extra-lag-of-rawkv). Commands are ignored, because
+ * adding one to a run must not change its past.
  */
 export function rawDelaysOf(scenario: ScenarioDoc): RawDelays {
   const hasRawKeys = usesRawKeys(scenario);
@@ -15,7 +15,7 @@ export function rawDelaysOf(scenario: ScenarioDoc): RawDelays {
   const wantsCache =
     hasRawKeys ||
     Object.entries(causalTs).some(([name, value]) => isOwn(value, CAUSAL_TS[name as keyof typeof CAUSAL_TS]));
-  // Only a cache has a timestamp at hand when the quorum answers.
+  // `beforeMinTs` needs the cache, since only a cache has a timestamp ready when the quorum answers.
   const cachesTimestamps =
     causalTs.generation === 'hlc' || (causalTs.cache && (wantsCache || cdc.checkLeader === 'beforeMinTs'));
   if (isOwn(ticdc.safeIntervalUs, TICDC.safeIntervalUs)) return { cachesTimestamps, safeIntervalFor: 'all' };
@@ -37,7 +37,7 @@ export function usesRawKeys({ workload, cluster }: ScenarioDoc): boolean {
   return workload.length === 0 ? cluster.tables === undefined : workload.some(writesRawKeys);
 }
 
-/** The document has set it: the value is that of neither production nor fast timers. */
+/** True if the document has set its own value, which is that of neither production nor fast timers. */
 function isOwn(value: unknown, { real, watchable }: Setting<unknown>): boolean {
   return value !== real && value !== watchable;
 }

@@ -7,13 +7,13 @@ import { pathText } from './path-text.ts';
 import { didYouMean } from '../nearest.ts';
 
 /**
- * The small schemas that documents and actions are made of. Each failure says what was expected, in words. What makes one
- * is marked as free of side effects, so that whoever uses only the rest of a file (defaults, words) loads no schema.
+ * The small schemas that documents and actions are built from. Each error says what was expected. The functions that build them are marked
+ * as free of side effects, so that code which uses only a file's defaults or texts loads no schema.
  */
 
 /**
- * A scalar read by `read`, which answers undefined when the input is not what was expected. `json` says the same in keywords of
- * JSON Schema, as far as they can: it must allow all that `read` does.
+ * Builds the schema of a scalar from `read`, which returns undefined if the input is not what was expected. `json` describes the same in
+ * JSON Schema keywords, as far as they can, and must allow everything that `read` does.
  */
 /* @__NO_SIDE_EFFECTS__ */
 export function scalar<T extends string | number | boolean>(
@@ -49,7 +49,7 @@ export function whole(min: number, max: number) {
   );
 }
 
-/** Also a fraction. */
+/** The schema of a number from `min` to `max`, which may be a fraction. */
 /* @__NO_SIDE_EFFECTS__ */
 export function decimal(min: number, max: number) {
   return scalar(
@@ -60,11 +60,11 @@ export function decimal(min: number, max: number) {
   );
 }
 
-/** Numbers, each with a unit of time. */
+/** The JSON Schema pattern of a duration: one or more numbers, each with a unit of time. */
 const DURATION_PATTERN =
   '^\\s*([\\d.,]+\\s*([u\u00b5\u03bcm]?s|secs?|seconds?|m|mins?|minutes?|h|hours?)\\s*)+$';
 
-/** Whole µs, or a duration with a unit such as `300ms`. */
+/** The schema of a time: whole µs, or a duration with a unit such as `300ms`. */
 /* @__NO_SIDE_EFFECTS__ */
 export function time(min = 0, max: number = LIMITS.untilUs) {
   return scalar(
@@ -96,7 +96,7 @@ export function text(max: number = LIMITS.textChars) {
   );
 }
 
-/** A text that matches `pattern`, which has no flags. */
+/** The schema of a text that matches `pattern`, which must have no flags. */
 /* @__NO_SIDE_EFFECTS__ */
 export function matching(expected: string, pattern: RegExp, max: number) {
   return scalar(
@@ -106,45 +106,45 @@ export function matching(expected: string, pattern: RegExp, max: number) {
   );
 }
 
-/** Ids of processes, zones, changefeeds, beats: safe in a link, in a selection and in action text. */
+/** The schema of the id of a process, zone, changefeed or caption. Such an id is safe in a link, in a selection and in action text. */
 export const name = matching(
   `a name of a-z, 0-9, - and _ (at most ${LIMITS.nameChars} characters)`,
   /^[A-Za-z0-9][A-Za-z0-9_-]*$/,
   LIMITS.nameChars,
 );
 
-/** Of a table or a column. It also becomes the name of a folder. */
+/** The schema of a table or column name, which is also used as a folder name. */
 export const sqlName = matching(
   'a name of a-z, 0-9 and _ that begins with a letter (at most 32 characters)',
   /^[a-z][a-z0-9_]*$/,
   32,
 );
 
-/** User keys are printable ASCII (model/key.ts). */
+/** The schema of a user key, which is printable ASCII (model/key.ts). */
 export const key = matching(
   `a key of 1 to ${LIMITS.nameChars} printable ASCII characters`,
   /^[\x20-\x7e]+$/,
   LIMITS.nameChars,
 );
 
-/** A key typed at the console: also one that the store will refuse, so that its answer can be seen. */
+/** The schema of a key typed at the console. It also accepts keys that the store will refuse, so that the refusal can be seen. */
 export const typedKey = matching(
   `a key of at most ${LIMITS.typedKeyChars} printable ASCII characters`,
   /^[\x20-\x7e]*$/,
   LIMITS.typedKeyChars,
 );
 
-/** A key, or nothing for the end of the key space. */
+/** The schema of a range boundary: a key, or '' for the end of the key space. */
 export const boundary = matching(
   `a key of at most ${LIMITS.nameChars} printable ASCII characters, or ""`,
   /^[\x20-\x7e]*$/,
   LIMITS.nameChars,
 );
 
-/** Region and store ids are numbers. */
+/** The schema of a Region or store id. */
 export const numberId = whole(1, 1_000_000_000);
 
-/** The only literal allowed, for versions. */
+/** The schema that accepts only one literal value, such as a version. */
 /* @__NO_SIDE_EFFECTS__ */
 export function exactly<T extends string | number>(value: T) {
   return scalar<T>(JSON.stringify(value), (input) => (input === value ? value : undefined), { const: value });
@@ -157,7 +157,7 @@ export function oneOf<const T extends string>(values: readonly T[]) {
   });
 }
 
-/** A list with a bound that is said when it is passed. */
+/** The schema of a list with `min` to `max` entries. Its error names the bound that was exceeded. */
 /* @__NO_SIDE_EFFECTS__ */
 export function list<S extends v.GenericSchema>(item: S, max: number, min = 0) {
   return v.pipe(
@@ -173,14 +173,14 @@ export function list<S extends v.GenericSchema>(item: S, max: number, min = 0) {
   );
 }
 
-/** Rules that choose tables by name. */
+/** The schema of a list of rules that choose tables by name. */
 export const filterRules = /* @__PURE__ */ list(
   /* @__PURE__ */ withRules(text(LIMITS.nameChars), (rule) => [rule]),
   LIMITS.filterRules,
   1,
 );
 
-/** A text of `schema` in which `rulesOf` finds nothing but filter rules. */
+/** Extends a text schema with a check that everything `rulesOf` extracts is a valid table filter rule. */
 /* @__NO_SIDE_EFFECTS__ */
 export function withRules(schema: ReturnType<typeof text>, rulesOf: (text: string) => readonly string[]) {
   return v.pipe(
@@ -192,7 +192,7 @@ export function withRules(schema: ReturnType<typeof text>, rulesOf: (text: strin
   );
 }
 
-/** First issue of a failed parse as one line: `cluster.stores[1].az: expected …, got …`. */
+/** Formats the first issue of a failed parse as one line: `cluster.stores[1].az: expected …, got …`. */
 export function issueLine(
   issue: v.BaseIssue<unknown>,
   root: string,
@@ -217,7 +217,7 @@ export function issueLine(
   return `${where}: ${issue.message}`;
 }
 
-/** valibot's `("counter" | "mixed")` in words. */
+/** Turns valibot's `("counter" | "mixed")` into `counter, mixed`. */
 function alternatives(expected: string | null): string {
   return (expected ?? '').replace(/["()]/g, '').replaceAll(' | ', ', ');
 }
@@ -226,13 +226,13 @@ const SHAPES: Readonly<Record<string, string>> = { Array: 'a list', Object: 'an 
 
 export const percent = whole(0, 100);
 
-/** An object; no other fields are allowed. */
+/** The schema of an object with these fields and no others. */
 /* @__NO_SIDE_EFFECTS__ */
 export function section<E extends v.ObjectEntries>(entries: E) {
   return v.strictObject(entries);
 }
 
-/** `schema`, or `fallback` when the field is not written. */
+/** Makes a field optional, with `fallback` as its default. */
 /* @__NO_SIDE_EFFECTS__ */
 export function or<S extends v.GenericSchema<unknown, unknown>>(schema: S, fallback: v.InferOutput<S>) {
   return v.optional(schema, () => fallback as v.InferInput<S>);

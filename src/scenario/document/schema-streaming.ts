@@ -43,5 +43,5 @@ const cluster = section({
   views: list(view, MAX.views, 1),
 });
 
-/** `cluster.streaming` of a document. */
+/** The schema of a document's `cluster.streaming`. */
 export const streamingSchema = list(cluster, MAX.clusters, 1);

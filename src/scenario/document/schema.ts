@@ -37,9 +37,9 @@ import { workloadSchema } from '../workloads/index.ts';
 import { streamingSchema } from './schema-streaming.ts';
 import { SELECTION } from '../link/viewpoint.ts';
 
-/** The shape of a sparse document: only what differs from the defaults is written, and this fills in the rest. */
+/** The schema of a sparse document, which has only what differs from the defaults. Parsing fills in the rest. */
 
-/** A rhythm: faster than 1 ms would flood the queue and starve everything else. */
+/** The schema of an interval of at least 1 ms. A shorter one would flood the event queue and starve everything else. */
 const rhythm = time(US_PER_MS);
 const count = whole(1, 1_000_000);
 
@@ -172,7 +172,7 @@ const cluster = section({
   tables: v.exactOptional(list(table, LIMITS.tables)),
 });
 
-/** Every action, with its moment. `do` is a literal here, so that the variant can tell them apart. */
+/** The schema of a command: any action with its time. `do` is a literal here, so that the variant can tell the actions apart. */
 const command = v.variant(
   'do',
   ACTION_KINDS.map((kind) => v.strictObject({ ...fieldsOf(kind), do: v.literal(kind), at: time() })),
@@ -223,7 +223,7 @@ const rate = scalar(
   { type: 'number', exclusiveMinimum: 0, maximum: LIMITS.rate },
 );
 
-/** `validate` refuses an unknown id, with the nearest known one. */
+/** The schema of a list of rule ids. It accepts any text, because `validate` refuses an unknown id and suggests the nearest known one. */
 const ruleIds = list(v.pipe(v.unknown(), v.metadata({ enum: RULE_IDS }), text(LIMITS.nameChars)), 200);
 
 const limits = section(
@@ -233,7 +233,7 @@ const limits = section(
 );
 
 export const SCENARIO_SCHEMA = section({
-  /** The address of the JSON Schema, for editors. It is no part of the run, so reading drops it. */
+  /** The URL of the JSON Schema, for editors. It is not part of the run, so parsing drops it. */
   $schema: v.exactOptional(text()),
   v: exactly(1),
   id: name,

@@ -3,7 +3,7 @@ import { pathText } from './path-text.ts';
 
 /** Fields that hold one URI and nothing else. */
 const URI_FIELDS: ReadonlySet<unknown> = new Set(['sink', 'storage']);
-/** No field of a document lies deeper. What does is left to the schema, which refuses it. */
+/** The greatest depth of any field of a document. Anything deeper is left to the schema, which refuses it. */
 const DEPTH_MAX = 8;
 
 /** A copy of a document or an action without the secrets in its URIs, and the paths of the fields that had one. */

@@ -14,7 +14,7 @@ import { plain } from './sparse.ts';
 type Mutable = null | boolean | number | string | Mutable[] | MutableObject;
 type MutableObject = { [name: string]: Mutable };
 
-/** The parts of a Valibot schema by which a path is followed. */
+/** The parts of a Valibot schema that are needed to follow a field path. */
 interface Shape {
   readonly type: string;
   readonly wrapped?: Shape;
@@ -27,9 +27,9 @@ interface Shape {
 }
 
 /**
- * Changes fields in order: `config.raft.tickUs=300ms`, `workload.0.threads=400`. A name where a list stands means its first entry,
- * so `workload.threads=400` is the first workload's. A field that the document lacks is added. Only the final
- * result is checked, like any document.
+ * Sets fields of a scenario in order: `config.raft.tickUs=300ms`, `workload.0.threads=400`. A field name applied to a list means its first
+ * entry, so `workload.threads=400` sets the first workload's. A missing field is added. Only the final result is validated, like any
+ * document.
  */
 export function setPaths(scenario: ScenarioDoc, assignments: readonly string[]): Result<ScenarioDoc> {
   const root = plain(scenario) as MutableObject;
@@ -40,7 +40,7 @@ export function setPaths(scenario: ScenarioDoc, assignments: readonly string[]):
   return parseEdited(root);
 }
 
-/** Writes one field of `root`; null, or one line saying why it cannot. */
+/** Sets one field of `root`. Returns null on success, otherwise one line that says why it failed. */
 function assign(root: MutableObject, assignment: string): string | null {
   const equals = assignment.indexOf('=');
   const pathSource = assignment.slice(0, Math.max(equals, 0)).trim();
@@ -113,7 +113,7 @@ function inner(shape: Shape | undefined): Shape | undefined {
   return shape?.wrapped === undefined ? shape : inner(shape.wrapped);
 }
 
-/** A record takes any name, and the validator judges it. Undefined where `shape` is no record. */
+/** Returns the schema of a record's entry; undefined if `shape` is not a record. A record takes any name, which the validator checks later. */
 function entryShape(shape: Shape | undefined, name: string): Shape | undefined {
   return /^[a-z]\w*$/.test(name) && !(name in Object.prototype) ? inner(shape)?.value : undefined;
 }
@@ -129,14 +129,14 @@ function fieldsIn(wrapped: Shape | undefined, value: MutableObject): ReadonlyMap
   return new Map(fields.filter(([name]) => name !== '$schema'));
 }
 
-/** What a field stands as while the document lacks it. */
+/** Returns the initial value for a field that the document lacks: an empty list, an empty object, or null. */
 function emptyOf(shape: Shape | undefined): Mutable {
   const { item, entries, value } = inner(shape) ?? {};
   if (item !== undefined) return [];
   return entries === undefined && value === undefined ? null : {};
 }
 
-/** The text as JSON where it is JSON, else as it stands; durations are left to the schema. */
+/** Parses an assigned value as JSON if it is JSON, and otherwise keeps it as text. Durations are left to the schema. */
 function readValue(text: string, current: Mutable, name: string): Mutable {
   const trimmed = text.trim();
   if (name.endsWith('Us') && /^\d+(\.\d+)?\s*[a-zµ]+$/.test(trimmed)) return trimmed;

@@ -16,10 +16,10 @@ interface Changefeed {
   readonly endKey?: string;
 }
 
-/** tiflow: cdc/model/changefeed.go (ValidateChangefeedID) */
+/** Matches the changefeed ids that TiCDC accepts (tiflow: cdc/model/changefeed.go, ValidateChangefeedID). */
 const TICDC_ID = /^[a-z\d]+(?:-[a-z\d]+)*$/i;
 
-/** Why the sink that an action names at `at` cannot work; null if it can, and for any other action. */
+/** Returns why the sink that an action names at time `at` cannot work; null if it can, and for an action without a sink. */
 export function whySinkIsUnfit(action: Action, at: SimTime, scenario: ScenarioDoc): string | null {
   if (action.do !== 'createChangefeed' && action.do !== 'updateChangefeed') return null;
   const earlier = changefeedsOf(
@@ -30,7 +30,7 @@ export function whySinkIsUnfit(action: Action, at: SimTime, scenario: ScenarioDo
   return whyNotCarried(changefeed, scenario) ?? whyTooManyPartitions(changefeed, earlier);
 }
 
-/** What a reader should know about the sinks of a document and of its first `executed` commands. */
+/** Returns warnings about the sinks of a document and of its first `executed` commands. */
 export function sinkWarnings(scenario: ScenarioDoc, executed: number): readonly string[] {
   const changefeeds = changefeedsOf(scenario, scenario.commands.slice(0, executed));
   const ids = new Set(changefeeds.map(({ changefeed }) => changefeed).filter((id) => !TICDC_ID.test(id)));
@@ -54,7 +54,7 @@ export function sinkWarnings(scenario: ScenarioDoc, executed: number): readonly 
   ];
 }
 
-/** Each time that a changefeed is created or updated, in order. */
+/** Returns one entry for each creation or update of a changefeed, in order. */
 function changefeedsOf({ cluster }: ScenarioDoc, commands: readonly Action[]): readonly Changefeed[] {
   const changefeeds: Changefeed[] = cluster.changefeeds.map((changefeed) => ({
     ...changefeed,
@@ -66,7 +66,7 @@ function changefeedsOf({ cluster }: ScenarioDoc, commands: readonly Action[]): r
   return changefeeds;
 }
 
-/** An update keeps the range that the changefeed has. */
+/** Gives an update action the key range that its changefeed already has. */
 function withRange(action: Changefeed & Pick<Action, 'do'>, earlier: readonly Changefeed[]): Changefeed {
   if (action.do !== 'updateChangefeed') return action;
   const { startKey = '', endKey = '' } =
@@ -95,7 +95,10 @@ function whyNotCarried(
     : null;
 }
 
-/** The first changefeed that names a topic creates it (tiflow: pkg/sink/kafka/options.go). */
+/**
+ * Returns an error if a Kafka sink asks for more partitions than its topic has. The first changefeed that names a topic creates it (tiflow:
+ * pkg/sink/kafka/options.go).
+ */
 function whyTooManyPartitions(changefeed: Changefeed, earlier: readonly Changefeed[]): string | null {
   const [mine, ...others] = [changefeed, ...earlier].map(({ sink = '' }) => {
     const spec = parseSinkUri(sink);

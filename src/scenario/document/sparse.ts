@@ -8,7 +8,7 @@ import { DEFAULT_STREAMING, DEFAULT_VIEW } from '../../model/streaming/spec.ts';
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 export type JsonObject = { readonly [name: string]: Json };
 
-/** The document as it is written: only what differs from the defaults. `parseScenario` is the inverse. */
+/** Returns the document as it is saved, with only what differs from the defaults. `parseScenario` is the inverse. */
 export function toSparse(scenario: ScenarioDoc): JsonObject {
   const { v, id, cluster, config, rules, workload, commands, churn, beats, ...run } = scenario;
   return {
@@ -56,12 +56,12 @@ export function toSparse(scenario: ScenarioDoc): JsonObject {
   };
 }
 
-/** Same run: everything that decides what happens is equal. */
+/** True if two scenarios are equal in their sparse form, and so give the same run. */
 export function sameScenario(a: ScenarioDoc, b: ScenarioDoc): boolean {
   return samePlain(toSparse(a), toSparse(b));
 }
 
-/** A copy of plain data as JSON, typed so. */
+/** Returns a deep copy of plain data, typed as JSON. */
 export function plain(value: object): JsonObject {
   return JSON.parse(JSON.stringify(value)) as JsonObject;
 }

@@ -1,11 +1,11 @@
 import type { ScenarioDoc } from './document.ts';
 
-/** Leases run out, operators time out and changefeeds back off within so many election timeouts. */
+/** The number of election timeouts within which leases expire, operators time out and changefeeds back off. */
 const ELECTIONS = 30;
-/** A request that was lost is given up and repeated within so many of its own timeouts. */
+/** The number of RPC timeouts within which a lost request is given up and retried. */
 const TIMEOUTS = 4;
 
-/** A healed run that makes no progress for this long hangs. */
+/** Returns how long a healed run may make no progress before it counts as stuck. */
 export function stuckAfterUs({ config: { raft, client } }: ScenarioDoc): number {
   return Math.max(ELECTIONS * raft.electionTicks * raft.tickUs, TIMEOUTS * client.rpcTimeoutUs);
 }

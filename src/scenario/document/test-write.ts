@@ -6,11 +6,15 @@ import type { ScenarioCommand } from './document.ts';
 import { LIMITS } from './limits.ts';
 
 /**
- * A split, a merge or a leader transfer stops writes for a few milliseconds, so under a light load hardly any write meets it. A test write is an ordinary
- * `put` that is timed to do so. Its moment and its value tie it to the operation, so documents and links need no field for it.
+ * A split, a merge or a leader transfer stops writes for a few milliseconds, so under a light load hardly any write is affected. A test
+ * write is an ordinary `put` that is timed to fall into that window. Its time and its value link it to the operation, so documents and
+ * links need no field for it.
  */
 
-/** By then PD's request has reached the leader. That depends on the network, so it is the same on all timers. A merge begins later, so its write is sent when the Region freezes. */
+/**
+ * The delay from a split or leader transfer to its test write, by which PD's request has reached the leader. That depends on the network,
+ * so it is the same on all timers. A merge begins later, so its write is sent when the Region freezes.
+ */
 export const TEST_WRITE_DELAY_US = 2_000;
 
 const VALUE_PREFIX = 'test-of-';
@@ -23,7 +27,10 @@ export function takesTestWrite(command: ScenarioCommand | undefined): command is
   return command?.do === 'splitRegion' || command?.do === 'mergeRegion' || command?.do === 'transferLeader';
 }
 
-/** A write to an unused key at the start of the Region, which is the half that a split gives to the new one. Undefined if the range has no such key. */
+/**
+ * Returns a test write to an unused key at the start of the Region, which is the half that a split gives to the new Region. Undefined if
+ * the range has no such key.
+ */
 export function newTestWrite(
   operation: Operation,
   at: SimTime,
@@ -51,7 +58,7 @@ export function unusedTestKey(
 
 export function testWriteOf(operation: ScenarioCommand | undefined, commands: Commands): Put | undefined {
   if (!takesTestWrite(operation)) return undefined;
-  // After a merge that failed, the write may be that of a second try.
+  // After a failed merge, a matching write may belong to a second attempt.
   return commands.find(
     (each): each is Put => isSentInto(operation, each) && operationOf(each, commands)?.at === operation.at,
   );

@@ -11,7 +11,10 @@ export interface TimerSetting extends Setting<unknown> {
   readonly name: string;
 }
 
-/** The settings whose columns differ, and every other period or lifetime. Latencies and costs, which may be 0, are not timers. */
+/**
+ * The settings that count as timers: those whose production and fast values differ, and every other period or lifetime. Latencies and
+ * costs, which may be 0, are not timers.
+ */
 export const TIMER_SETTINGS: readonly TimerSetting[] = Object.entries(SETTINGS).flatMap(([group, settings]) =>
   Object.entries<Setting<unknown>>(settings)
     .filter(([, { kind, real, watchable }]) => real !== watchable || (kind.type === 'time' && kind.min > 0))
@@ -20,15 +23,15 @@ export const TIMER_SETTINGS: readonly TimerSetting[] = Object.entries(SETTINGS).
 
 export interface TimersInUse {
   readonly timers: Timers;
-  /** The timer settings that have a value of the scenario's own, as in `--set`: `config.raft.tickUs`. */
+  /** The timer settings that the scenario overrides, as paths for `--set` such as `config.raft.tickUs`. */
   readonly changes: readonly string[];
-  /** False for an imported cluster, which keeps its own. */
+  /** True if the scenario can switch timers; false for an imported cluster, which keeps its own. */
   readonly canSwitch: boolean;
 }
 
-/** The timers of a scenario are those from which fewer of its settings differ. */
+/** Returns whether a scenario is on production or fast timers: whichever set fewer of its settings differ from. */
 export function timersOf(scenario: ScenarioDoc): TimersInUse {
-  // A document from before there were readers or pessimistic transactions has none of their settings, whatever its timers.
+  // The settings of reads and pessimistic transactions count only if used, because an older document has none of them, whatever its timers.
   const used = TIMER_SETTINGS.filter(
     ({ group }) =>
       (group !== 'reads' || hasReaders(scenario)) && (group !== 'txn' || hasPessimisticTxns(scenario)),

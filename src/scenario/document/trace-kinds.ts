@@ -1,7 +1,7 @@
 import type { TraceKind } from '../../model/trace.ts';
 import { englishLines } from '../../model/words/log/index.ts';
 
-/** Every kind of trace event. The compiler demands a log line for each, so the table of those lines is the list. */
+/** Every kind of trace event. The list is taken from the table of log lines, which the compiler forces to be complete. */
 export const TRACE_KINDS: readonly string[] = Object.keys(englishLines);
 
 export function isTraceKind(text: string): text is TraceKind {

@@ -8,7 +8,7 @@ import type { Path } from './path-text.ts';
 import { expected, firstDuplicate, pathText } from './path-text.ts';
 import { validatePlacement } from './validate-placement.ts';
 
-/** What the cluster of a document lacks to be built, as one line; null when it can be. */
+/** Returns why a document's cluster cannot be built, as one line; null if it can. */
 export function whyNotCluster(scenario: ScenarioDoc): string | null {
   return (
     validateCluster(scenario) ??
@@ -105,7 +105,7 @@ function validateAscending(path: Path, keys: readonly string[]): string | null {
   for (let i = 1; i < keys.length; i++) {
     const before = keys[i - 1] ?? '';
     const key = keys[i] ?? '';
-    // In the order of the store, where the records of tables come after all raw keys.
+    // Keys are compared in encoded order, in which table records come after all raw keys.
     if (encodeRawKey(key) <= encodeRawKey(before))
       return expected([...path, i], `a key after ${JSON.stringify(before)} (ascending)`, key);
   }
@@ -185,7 +185,7 @@ function validateChangefeeds(scenario: ScenarioDoc): string | null {
       return `${pathText(path)}: expected a cluster to write to in cluster.recovery, got null`;
     if (cluster.captures.length === 0)
       return `${pathText(path)}: expected at least one entry in cluster.captures to work on it, got none`;
-    // In the order of the store, as Regions are.
+    // Keys are compared in encoded order, like Region boundaries.
     if (changefeed.endKey !== '' && encodeRawKey(changefeed.endKey) <= encodeRawKey(changefeed.startKey)) {
       return expected(
         [...path, 'endKey'],
@@ -199,14 +199,14 @@ function validateChangefeeds(scenario: ScenarioDoc): string | null {
   return null;
 }
 
-/** The redo log, syncpoints and split keys each need a certain kind of sink. */
+/** Checks that the redo log, syncpoints and split keys each have the kind of sink that they need. */
 function validateSinkOptions(
   changefeed: ChangefeedSpec,
   sink: SinkSpec,
   { cluster }: ScenarioDoc,
   path: Path,
 ): string | null {
-  // A run has one downstream to recover.
+  // A run has only one downstream that can be recovered: the downstream cluster if there is one, otherwise a database.
   const recoverable = cluster.recovery === null ? 'mysql' : 'tikv';
   if (changefeed.redo !== undefined && sink.kind !== recoverable && sink.kind !== 'tikv')
     return expected(
@@ -230,7 +230,7 @@ function validateSinkOptions(
   return null;
 }
 
-/** A changefeed that starts after a workload needs one to wait for. */
+/** Checks that a changefeed which starts after a workload has a workload to wait for. */
 function validateAfter({ after }: ChangefeedSpec, { workload }: ScenarioDoc, path: Path): string | null {
   if (after === undefined || workload.some(({ kind }) => after === 'workload' || kind === 'counter'))
     return null;

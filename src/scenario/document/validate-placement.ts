@@ -12,7 +12,7 @@ import { storesWithCities } from './cities.ts';
 
 const PLACEMENT = ['cluster', 'placement'];
 
-/** Why PD would refuse the rules, or no first layout meets them; null when all is well. */
+/** Returns why PD would refuse the placement rules, or why no initial placement satisfies them; null if they are valid. */
 export function validatePlacement(cluster: ClusterSpec): string | null {
   const { placement = {}, leaderAz: leaderZone, stores } = cluster;
   const { rules, groups = [] } = placement;
@@ -93,7 +93,7 @@ function validateRanges(cluster: ClusterSpec): string | null {
       if (rule.role !== 'learner' && allowed.some(isTiFlash))
         return expected(path, `the role learner in ${ruleName(rule)}, which TiFlash stores meet`, rule.role);
     }
-    // Regions that are given may break the rules, as those of a real cluster do.
+    // Regions that the document lists may break the placement rules, as those of a real cluster do.
     if (cluster.regions !== undefined) continue;
     const placed = placeRegion(rules, stores);
     const short = placed.find(({ store }) => store === null)?.rule;

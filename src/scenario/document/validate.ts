@@ -11,7 +11,7 @@ import { workloadKeys, workloadProblem } from '../workloads/index.ts';
 import { runsUpstream } from '../workloads/traits.ts';
 import { resolveStreams } from './validate-streaming.ts';
 
-/** What the shape cannot say: references, orders, sums. The first problem as one line, or null. */
+/** Checks what the schema cannot: references, orderings and sums. Returns the first problem as one line, or null. */
 export function validate(scenario: ScenarioDoc): string | null {
   const streams = resolveStreams(scenario);
   return (
@@ -23,7 +23,7 @@ export function validate(scenario: ScenarioDoc): string | null {
   );
 }
 
-/** Both directions carry all tables from the start, and nothing else writes to the second cluster. */
+/** Checks BDR mode: both directions must carry all tables from the start, and nothing else may write to the downstream cluster. */
 function validateBdr({ cluster: { changefeeds }, workload }: ScenarioDoc): string | null {
   const at = changefeeds.findIndex(({ bdrMode }) => bdrMode === true);
   const changefeed = changefeeds[at];

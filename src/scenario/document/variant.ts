@@ -11,14 +11,14 @@ import { setPaths } from './set.ts';
 import { whySinkIsUnfit } from './sinks.ts';
 import { toSparse } from './sparse.ts';
 
-/** What a variant of a run does differently. Not the seed, nor the length: both see the same arrivals. */
+/** What a variant of a run changes. The seed and the length stay the same, so that both runs see the same arrivals. */
 export interface Changes {
-  /** `path=value`. */
+  /** Field assignments, each as `path=value`. */
   readonly set: readonly string[];
-  /** Ids of rules, several with commas between them. */
+  /** The ids of rules to switch on or off. An entry may list several, separated by commas. */
   readonly on: readonly string[];
   readonly off: readonly string[];
-  /** `at=5s kill process=store-1`. */
+  /** Commands to add, such as `at=5s kill process=store-1`. */
   readonly do: readonly string[];
 }
 
@@ -82,14 +82,14 @@ export function formatChanges(changes: Changes): string {
 
 export function shellWord(value: string): string {
   if (value !== '' && !/[\s"']/.test(value)) return value;
-  // A word may change its quotes in the middle, as in a shell.
+  // As in a shell, a single quote is written by switching to double quotes within the word.
   return value
     .split("'")
     .map((part) => `'${part}'`)
     .join(`"'"`);
 }
 
-/** Words as a shell would split them: quotes keep spaces together. */
+/** Splits text into words as a shell does: spaces inside quotes do not split. */
 export function splitWords(text: string): Result<readonly string[]> {
   const words: string[] = [];
   let word: string | null = null;

@@ -17,10 +17,10 @@ import { TIMER_SETTINGS, timersOf, valueIn } from './timers.ts';
 import { operationOf } from './test-write.ts';
 
 /**
- * The same scenario on the other timers. No factor converts the figures of a run, so it has to be run again.
+ * Returns the same scenario on production or fast timers. No factor converts the results of a run, so it has to be run again.
  *
- * The script is stretched or shrunk tenfold, so that it keeps its order against the timeouts. Latencies, costs and the rate of the load
- * stay. A scenario that has these timers already, and an imported cluster, are returned as they are.
+ * The script's times are scaled tenfold, so that they keep their order relative to the timeouts. Latencies, costs and the rate of the load
+ * stay. A scenario that has these timers already, and an imported cluster, are returned unchanged.
  */
 export function withTimers(scenario: ScenarioDoc, timers: Timers): ScenarioDoc {
   if (!switches(scenario, timers)) return scenario;
@@ -45,7 +45,7 @@ export function withTimers(scenario: ScenarioDoc, timers: Timers): ScenarioDoc {
   return timers === 'watchable' ? restored(switched, scenario) : switched;
 }
 
-/** Where a moment of `scenario`, such as the playhead, is in `withTimers(scenario, timers)`. */
+/** Converts a time in `scenario`, such as the playhead, to the matching time in `withTimers(scenario, timers)`. */
 export function momentWithTimers(scenario: ScenarioDoc, timers: Timers, at: SimTime): SimTime {
   return switches(scenario, timers) ? scaled(at, timers) : at;
 }
@@ -68,13 +68,13 @@ function times(value: number, timers: Timers): number {
   return timers === 'real' ? value * TIMERS_FACTOR : value / TIMERS_FACTOR;
 }
 
-/** Nothing becomes 0, which often means "never". */
+/** Scales a duration for the other timers. A nonzero value never becomes 0, which often means "never". */
 function scaled(value: number, timers: Timers, { min, max }: Range = RUN): number {
   if (value === 0) return 0;
   return Math.min(max, Math.max(1, min, Math.round(times(value, timers))));
 }
 
-/** Scales those of the fields that `spec` has. */
+/** Scales the listed `fields` of `spec`, as far as it has them. */
 function withScaled<T extends object>(spec: T, fields: readonly string[], timers: Timers, range = RUN): T {
   const changed = Object.entries(spec).flatMap(([field, value]: [string, unknown]) =>
     fields.includes(field) && typeof value === 'number' ? [[field, scaled(value, timers, range)]] : [],
@@ -90,7 +90,7 @@ function configOn(config: SystemConfig, timers: Timers): SystemConfig {
     const value = settingOn(setting, valueIn(config, setting), timers);
     next = { ...next, [setting.group]: { ...next[setting.group], [setting.name]: value } };
   }
-  // Rounding, or a pair of which only one is scaled, must not break the orders that `validate.ts` demands.
+  // Rounding, or scaling only one setting of a pair, must not break the inequalities that `validate.ts` requires.
   const { raft, client } = next;
   return {
     ...next,
@@ -99,7 +99,10 @@ function configOn(config: SystemConfig, timers: Timers): SystemConfig {
   };
 }
 
-/** A value of the scenario's own was chosen against its script and the other timers, so it is scaled with them. */
+/**
+ * Returns a setting's value on the other timers. A custom value was chosen relative to the script and the remaining timers, so it is scaled
+ * with them.
+ */
 function settingOn(setting: TimerSetting, value: unknown, timers: Timers): unknown {
   const { kind, real, watchable } = setting;
   if (value === setting[opposite(timers)]) return setting[timers];
@@ -120,7 +123,7 @@ function clusterOn(cluster: ClusterSpec, timers: Timers): ClusterSpec {
   };
 }
 
-/** Store limits are rates, and may be fractions. */
+/** Scales store limits. They are rates, so they scale inversely, and may be fractions. */
 function limitsOn(limits: StoreLimits, timers: Timers): StoreLimits {
   const { min, max } = LIMITS.storeLimit;
   const on = (limit: number): number => {
@@ -130,7 +133,10 @@ function limitsOn(limits: StoreLimits, timers: Timers): StoreLimits {
   return Object.fromEntries(Object.entries<number>({ ...limits }).map(([kind, limit]) => [kind, on(limit)]));
 }
 
-/** A test write keeps its distance from its operation, since a split or a transfer takes no longer on other timers. */
+/**
+ * Scales the times of commands. A test write keeps its delay after its operation, since a split or a transfer takes no longer on other
+ * timers.
+ */
 function commandsOn(commands: readonly ScenarioCommand[], timers: Timers): ScenarioCommand[] {
   return inOrder(
     commands.map((command) => {
@@ -145,7 +151,7 @@ function commandOn(command: ScenarioCommand, timers: Timers): ScenarioCommand {
   const at = scaled(command.at, timers);
   if (command.do === 'fault') return { ...command, at, with: faultParamsOn(command.with, timers) };
   if (command.do === 'pdConfig') return { ...command, at, value: pdOptionOn(command, timers) };
-  // The cost of a row counts against the rate of the load, which stays.
+  // The cost of a row is not scaled, because it is relative to the rate of the load, which stays the same.
   if (command.do === 'slowView') return { ...command, at };
   let next = { ...command, at };
   for (const [field, param] of Object.entries<Param>(DECLARATIONS[command.do].params)) {
@@ -155,7 +161,7 @@ function commandOn(command: ScenarioCommand, timers: Timers): ScenarioCommand {
   return next;
 }
 
-/** Null for a parameter that is not a time. */
+/** Returns the bounds of a time parameter; null for any other parameter. */
 function rangeOf(param: Param): Range | null {
   if (param.type === 'seconds') return { min: 1, max: TTL_MAX_S };
   if (param.type === 'moment') return MILLISECOND_UP;
@@ -164,7 +170,7 @@ function rangeOf(param: Param): Range | null {
 
 type FaultParams = Readonly<Record<string, string | number>>;
 
-/** A duration of a fault has a name that ends in `Us`. It may be a text, and a clock's offset may be negative. */
+/** Scales a fault's durations, which are the parameters whose names end in `Us`. One may be text, and a clock's offset may be negative. */
 function faultParamsOn(params: FaultParams, timers: Timers): FaultParams {
   const entries = Object.entries(params).map(([name, value]): [string, string | number] => {
     const us = typeof value === 'number' ? value : parseSignedDuration(value);
@@ -180,7 +186,7 @@ function pdOptionOn({ name, value }: Extract<ScenarioCommand, { do: 'pdConfig' }
   return range === null || us === null ? value : `${scaled(us, timers, range) / US_PER_S}s`;
 }
 
-/** Gives a story back what the real timers could not hold. */
+/** Restores a story's length and hibernation setting after a switch back to fast timers, since production timers could not preserve them. */
 function restored(switched: ScenarioDoc, real: ScenarioDoc): ScenarioDoc {
   const { untilUs, hibernate } = rowOf(real.id)?.onFastTimers ?? {};
   const { config } = switched;

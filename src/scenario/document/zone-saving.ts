@@ -1,8 +1,8 @@
 import type { ClusterSpec } from './document.ts';
 
 /**
- * The share of copies between zones that one copy per zone does without: 1 − other zones ÷ replicas in them, on average over
- * the zones that may lead. Regions spread their voters over the zones as evenly as the stores allow.
+ * Returns the share of cross-zone copies that sending one copy per zone saves: 1 − other zones ÷ replicas in them, averaged over the zones
+ * that may lead. Regions spread their voters over the zones as evenly as the stores allow.
  */
 export function zoneSaving({ azs, stores, replicas }: ClusterSpec): number {
   const zones = azs.map(({ id }) => {

@@ -5,45 +5,48 @@ import type { ScenarioDoc } from '../document/document.ts';
 import type { LayoutFailure } from './failures.ts';
 import { READS_RUN, restRun } from './runs.ts';
 
-/** The runs of a layout that are known, by their ids, each in the order of the seeds. */
+/** The finished runs of a layout by run id, each list in the order of the seeds. */
 export type KnownRuns = Readonly<Record<string, readonly LayoutRun[] | undefined>>;
 
-/** One failure of one layout, over the seeds. */
+/** One cell of the layouts table: the result of one failure in one layout, over all seeds. */
 export interface Cell {
   readonly failure: LayoutFailure;
   readonly runs: readonly [FailureRun, ...FailureRun[]];
   readonly violated: readonly string[];
-  /** Of the first seed that needs a person; null if none does. */
+  /** What an operator must do, in the first seed that needs one; null if no seed does. */
   readonly remedy: Remedy | null;
-  /** How many of its `regions` stop. If any seed needs a person, over those that do. */
+  /** How many of the layout's `regions` stop. If any seed needs an operator, only such seeds count. */
   readonly stoppedRegions: Range;
   readonly regions: number;
-  /** Both are null if any seed needs a person. */
+  /** The time without write service, and the write latency afterwards. Both are null if any seed needs an operator. */
   readonly withoutServiceMs: Range | null;
   readonly writeMsAfter: Range | null;
   readonly slowestMsAfter: Range | null;
   readonly lostWrites: Range | null;
-  /** Which writes take clearly longer afterwards, on some seed: most, or only those of some Regions. */
+  /** Which writes are clearly slower after the failure, in some seed: most, or only those of some Regions. */
   readonly slower: 'most' | 'some' | null;
-  /** A changefeed does not follow at the end, on some seed. */
+  /** True if a changefeed is stuck at the end of the run, in some seed. */
   readonly isStandbyStuck: boolean;
 }
 
 export interface AtRest {
-  /** From each zone; null where no write was answered, and absent until it is known. */
+  /** The write latency from each zone; null if no write was answered, and absent until it has been measured. */
   readonly writeMs: Readonly<Record<string, number | null>>;
-  /** From the application's zone. */
+  /** The bytes between zones and between cities per write, with clients in the application's zone. */
   readonly crossZoneBytesPerWrite: number | null;
   readonly crossCityBytesPerWrite: number | null;
-  /** From each city; empty until it is known. */
+  /** The read latencies from each city; empty until they have been measured. */
   readonly reads: Readonly<Record<string, CityReads>>;
   readonly violated: readonly string[];
 }
 
-/** Medians differ by up to a fifth between seeds, and between the zones of one city. */
+/**
+ * The ratio above which a median latency counts as slower. Medians differ by up to a fifth between seeds, and between the zones of one
+ * city.
+ */
 export const SLOWER_RATIO = 1.3;
 
-/** Null until one seed is known. */
+/** Summarizes the runs of one failure as a table cell; null until one seed has finished. */
 export function cellOf(failure: LayoutFailure, known: KnownRuns): Cell | null {
   const [first, ...others] = (known[failure.id] ?? []).filter((run) => run.is === 'failure');
   if (first === undefined) return null;
@@ -66,7 +69,10 @@ export function cellOf(failure: LayoutFailure, known: KnownRuns): Cell | null {
   };
 }
 
-/** An application that stands elsewhere for the whole run was slow before the failure too, so it is also held against `homeMs`. */
+/**
+ * Returns which writes are slower after the failure. An application that runs elsewhere for the whole run was slow before it too, so it is
+ * also compared with `homeMs`.
+ */
 function slowerIn(runs: readonly FailureRun[], homeMs: number | null): Cell['slower'] {
   const isAbove = (after: number | null, before: number | null) =>
     (after ?? 0) > SLOWER_RATIO * (before ?? Infinity);
@@ -75,7 +81,7 @@ function slowerIn(runs: readonly FailureRun[], homeMs: number | null): Cell['slo
   return runs.some((run) => isAbove(run.slowestMsAfter, run.slowestMsBefore)) ? 'some' : null;
 }
 
-/** Null if any value is. */
+/** Returns the minimum and maximum of the values; null if there are none or any is null. */
 export function rangeOf(values: readonly (number | null)[]): Range | null {
   const known = values.filter((value) => value !== null);
   return known.length === 0 || known.length < values.length
@@ -83,13 +89,17 @@ export function rangeOf(values: readonly (number | null)[]): Range | null {
     : { min: Math.min(...known), max: Math.max(...known) };
 }
 
-/** Worse means, in this order: a violated check, a person is needed, writes are lost, a longer stop, more Regions stop, slower writes, a standby that falls behind. */
+/**
+ * Returns the worst cell, judged in this order: a violated check, an operator is needed, writes are lost, a longer outage, more Regions
+ * stop, slower writes, a standby that falls behind.
+ */
 export function worstOf(cells: readonly Cell[]): Cell | undefined {
   const weights = (cell: Cell) => [
     cell.violated.length,
     Number(cell.remedy !== null),
     cell.lostWrites?.max ?? Number.MAX_SAFE_INTEGER,
-    // Elections differ by seconds from seed to seed, which says nothing about the place that failed.
+    // Outages are compared in steps of 10 s, because elections differ by seconds between seeds, which says nothing about the place that
+    // failed.
     Math.round((cell.withoutServiceMs?.max ?? 0) / 10_000),
     cell.stoppedRegions.max,
     cell.slower === null ? 0 : (cell.slowestMsAfter?.max ?? 0),
@@ -107,7 +117,7 @@ export function worstOf(cells: readonly Cell[]): Cell | undefined {
   return cells.toSorted(worseFirst)[0];
 }
 
-/** Each figure is the median over the seeds. */
+/** Returns a layout's metrics without a failure, each the median over the seeds. */
 export function atRestOf(layout: ScenarioDoc, known: KnownRuns): AtRest {
   const { azs, clientAz } = layout.cluster;
   const from = (zone: string) => (known[restRun(zone)] ?? []).filter((run) => run.is === 'rest');
@@ -128,7 +138,7 @@ export function atRestOf(layout: ScenarioDoc, known: KnownRuns): AtRest {
   };
 }
 
-/** Null without values, and if any is missing. */
+/** Returns the median of the values; null if there are none or any is null. */
 export function medianOf(values: readonly (number | null)[]): number | null {
   const known = values.filter((value) => value !== null).sort((a, b) => a - b);
   return known.length < values.length ? null : (known[Math.floor(known.length / 2)] ?? null);

@@ -4,8 +4,8 @@ import { toSparse } from '../document/sparse.ts';
 import { wasPasted } from './layout.ts';
 
 /**
- * The settings of a document that its layout does not use, as paths for `--set`. They are found by comparing the two, so a new field cannot
- * be forgotten. The load, its split keys and the script are not named: a layout always brings its own.
+ * Returns the settings of a document that its layout does not use, as paths for `--set`. They are found by comparing the two, so a new
+ * field cannot be forgotten. The workload, its split keys and the script are not listed, since a layout always brings its own.
  */
 export function droppedSettings(scenario: ScenarioDoc, layout: ScenarioDoc): string[] {
   const [given, used] = [toSparse(scenario), toSparse(layout)];

@@ -7,7 +7,7 @@ import { roundTripUs } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { writesToTikv } from '../../model/sink-uri.ts';
 
-/** In the order of the table's rows. */
+/** The kinds of failures that a layout is tested against, in the order of the table's rows. */
 export const FAILURE_KINDS = [
   'store',
   'zone',
@@ -20,23 +20,23 @@ export const FAILURE_KINDS = [
 ] as const;
 export type FailureKind = (typeof FAILURE_KINDS)[number];
 
-/** What a slow link adds to the round trip. */
+/** The latency that a slow link adds to the round trip. */
 export const SLOWER_US = 100 * US_PER_MS;
 
 export interface LayoutFailure {
-  /** `store:a1`, `city:a`, `cut:a1/a2`, `pd-leader` … */
+  /** The failure's id, such as `store:a1`, `city:a`, `cut:a1/a2` or `pd-leader`. */
   readonly id: string;
   readonly kind: FailureKind;
-  /** The zone or city that it strikes, or the two ends of a link. */
+  /** The zone or city that fails, or the two ends of the link that fails. */
   readonly places: readonly string[];
   /** The zones of each of `places`. */
   readonly zones: readonly (readonly ZoneId[])[];
-  /** Where the application usually stands, and where it does for the whole of this run. */
+  /** `home` is the application's normal zone, and `from` its zone throughout this run. */
   readonly home: ZoneId;
   readonly from: ZoneId;
 }
 
-/** Every failure that follows from a layout. */
+/** Returns every failure that can happen to a layout. */
 export function failuresOf(layout: ScenarioDoc): LayoutFailure[] {
   const { azs, stores, clientAz, changefeeds } = layout.cluster;
   const cities = citiesOf(layout);
@@ -74,7 +74,7 @@ export function zonesLost({ kind, zones }: LayoutFailure): readonly ZoneId[] {
   return kind === 'zone' || kind === 'city' ? zones.flat() : [];
 }
 
-/** It takes every store of the first cluster, and leaves a second one that a changefeed writes to. */
+/** True if the failure takes down every upstream store, and spares a downstream cluster that a changefeed writes to. */
 export function isDisaster({ cluster }: ScenarioDoc, failure: LayoutFailure): boolean {
   const lost = zonesLost(failure);
   const { stores, recovery, changefeeds } = cluster;
@@ -85,7 +85,7 @@ export function isDisaster({ cluster }: ScenarioDoc, failure: LayoutFailure): bo
   return hasStandby && stores.every(({ az }) => lost.includes(az));
 }
 
-/** What is done to a run that stands as `frame` shows it. */
+/** Returns the actions that cause a failure, in a run whose current state is `frame`. */
 export function actionsOf(
   layout: ScenarioDoc,
   failure: LayoutFailure,
@@ -114,7 +114,7 @@ export function actionsOf(
     case 'zone':
     case 'city':
       if (isDisaster(layout, failure)) return [{ do: 'disaster' }];
-      // The cut also loses what the zone has sent and is still on its way.
+      // The partition also drops the messages that the zone has sent and that are still in flight.
       return [
         ...here.map((az): Action => ({ do: 'fault', id: `dark-${az}`, fault: 'partition-az', with: { az } })),
         ...here.map((az): Action => ({ do: 'killAz', az })),
@@ -131,7 +131,7 @@ export function actionsOf(
   }
 }
 
-/** The application's own zone, or if that is lost the nearest one that is not. */
+/** Returns the application's zone, or the nearest surviving zone if that is lost. */
 function survivorOf(layout: ScenarioDoc, lost: readonly ZoneId[]): ZoneId {
   const { azs, clientAz } = layout.cluster;
   if (!lost.includes(clientAz)) return clientAz;

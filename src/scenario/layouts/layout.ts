@@ -13,12 +13,12 @@ import { withTimers } from '../document/with-timers.ts';
 import { TIMER_SETTINGS, valueIn } from '../document/timers.ts';
 import { formatDuration } from '../../model/time.ts';
 
-/** Regions of a layout, unless a pasted cluster has more ways of placing them. Each has a thread of its own. */
+/** The number of Regions in a layout, unless an imported cluster has more distinct placements. Each Region has its own thread. */
 const REGIONS = 6;
 
 /**
- * The places and settings of a document: what is left without its load, script, Regions and switched rules, on production timers. A pasted cluster
- * keeps one Region for each way in which its replicas lie over zones.
+ * Reduces a document to a layout: its servers and settings on production timers, without its workload, script, Regions and switched rules.
+ * An imported cluster keeps one Region for each distinct placement of replicas over zones.
  */
 export function layoutOf(scenario: ScenarioDoc): Result<ScenarioDoc> {
   const { id, title, cluster, config } = scenario;
@@ -44,14 +44,14 @@ export function layoutOf(scenario: ScenarioDoc): Result<ScenarioDoc> {
       ...(placement?.rules && { placement: { ...placement, rules: placement.rules.filter(isOverAllKeys) } }),
     },
     config: isPasted ? pastedConfig(config) : withSlowStoreEviction(withTimers(scenario, 'real').config),
-    // A store that is down in the paste is down in every run.
+    // A store that is down in the imported cluster is down in every run.
     commands: cluster.stores.flatMap(({ down }, i) =>
       down === true ? [{ at: 0, do: 'kill', process: `store-${i + 1}` } as const] : [],
     ),
   });
 }
 
-/** It is told by its stores, since the Regions of a layout have no real ids. */
+/** True if the scenario comes from an imported cluster. Its stores show that, since a layout's Regions have no real ids. */
 export function wasPasted({ cluster }: ScenarioDoc): boolean {
   return cluster.regions !== undefined && cluster.stores.some(({ realId }) => realId !== undefined);
 }
@@ -60,7 +60,7 @@ export function regionCount({ cluster }: ScenarioDoc): number {
   return cluster.regions?.length ?? REGIONS;
 }
 
-/** Voters, learners and the replicas of the second cluster. */
+/** Returns the number of copies of the data: voters, learners and the downstream cluster's replicas. */
 export function copiesOf({ cluster }: ScenarioDoc): number {
   const { placement, replicas, stores, recovery, changefeeds } = cluster;
   const placed = placement?.rules?.reduce((sum, { count }) => sum + count, 0) ?? replicas;
@@ -69,8 +69,8 @@ export function copiesOf({ cluster }: ScenarioDoc): number {
 }
 
 /**
- * A paste is simulated on fast timers, so what differs from those is its own, and the rest becomes production's. PD moves no replica, or
- * it would put a misplaced Region right before the failure.
+ * Returns the settings for an imported cluster's layout. An import runs on fast timers, so values that differ from those are its own, and
+ * the rest become production's. PD moves no replica, or it would repair a misplaced Region before the failure.
  */
 function pastedConfig(config: SystemConfig): SystemConfig {
   const groups = Object.entries(config).map(([name, group]) => {
@@ -103,7 +103,7 @@ function overAllKeys({ id, spans, sink, redo, syncpointIntervalUs }: ChangefeedS
   };
 }
 
-/** One for each way, and then others, so that the usual number of Regions is led from different stores. */
+/** Picks one Region for each distinct placement, and then more up to the default number, preferring Regions led from different stores. */
 function regionsToKeep({ regions = [], stores }: ClusterSpec): RegionSpec[] {
   const zonesOf = (ids: readonly number[]) =>
     ids
@@ -126,7 +126,7 @@ function regionsToKeep({ regions = [], stores }: ClusterSpec): RegionSpec[] {
     }));
 }
 
-/** The timers in which a layout differs from production's, as in `--set`. */
+/** Returns the timers in which a layout differs from production, written as for `--set`. */
 export function ownTimersOf({ config }: ScenarioDoc): string[] {
   const periods = TIMER_SETTINGS.filter(
     (setting) => setting.kind.type === 'time' && valueIn(config, setting) !== setting.real,

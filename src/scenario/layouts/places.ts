@@ -3,19 +3,19 @@ import { citiesOf } from '../document/cities.ts';
 import { roundTripUs } from '../document/distances.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 
-/** Where the zones of a layout are. A paste does not say that. */
+/** The cities of a layout's zones, and the round trips between them. An imported cluster does not provide these. */
 export interface Places {
   readonly cityOf: ReadonlyMap<ZoneId, string>;
-  /** By {@link pairKey}. */
+  /** The round trip between each two cities, keyed by {@link pairKey}. */
   readonly roundTripsUs: ReadonlyMap<string, number>;
 }
 
-/** What two cities are taken to be apart until somebody says. */
+/** The default round trip between two cities. */
 export const USUAL_ROUND_TRIP_US = 30_000;
 
 export const pairKey = (a: string, b: string): string => [a, b].sort().join(' ');
 
-/** Its cities are called a, b, c … in their order. */
+/** Returns a layout's cities and round trips, with the cities named a, b, c … in order. */
 export function placesOf(layout: ScenarioDoc): Places {
   const cities = citiesOf(layout).map(({ zones }, i) => ({ id: String.fromCharCode(97 + i), zones }));
   const apart = cities.flatMap((a, i) =>
@@ -29,7 +29,7 @@ export function placesOf(layout: ScenarioDoc): Places {
   };
 }
 
-/** Zones of one city are as close as the network's settings say. */
+/** Applies cities and round trips to a layout. Zones of one city keep the latency of the network settings. */
 export function withPlaces(layout: ScenarioDoc, { cityOf, roundTripsUs }: Places): ScenarioDoc {
   const { distances: _, ...cluster } = layout.cluster;
   const azs = cluster.azs.map((zone) => ({ ...zone, city: cityOf.get(zone.id) ?? 'a' }));

@@ -23,7 +23,7 @@ export const PRESET_IDS = [
 ] as const;
 export type PresetId = (typeof PRESET_IDS)[number];
 
-/** Those that are compared unless others are named. */
+/** The layout presets that are compared by default. */
 export const USUAL_PRESETS: readonly PresetId[] = [
   'three-zones',
   'two-cities-2-2-1',
@@ -31,7 +31,7 @@ export const USUAL_PRESETS: readonly PresetId[] = [
   'standby-redo',
 ];
 
-/** Layouts side by side. Each is a preset, or a document whose cluster is taken. */
+/** A request to compare layouts. Each is a preset, or a document whose cluster is used. */
 export interface LayoutsRequest {
   readonly of: readonly (PresetId | ScenarioDoc)[];
   readonly load: LayoutLoad;
@@ -44,7 +44,7 @@ const PD_PRIORITIES: Readonly<Record<string, number>> = { a: 3, b: 2, c: 1 };
 
 const cityOf = (zone: string): string => zone.charAt(0);
 
-/** A store and a member of PD in each of `stores`. */
+/** Builds a cluster with one store and one PD member for each zone listed in `stores`. */
 function cluster(stores: readonly [string, ...string[]], others: readonly string[] = []): ClusterSpec {
   const zones = [...new Set([...stores, ...others])];
   const distances = zones.flatMap((a, i) =>

@@ -19,7 +19,7 @@ import { regionCount } from './layout.ts';
 import type { Result } from '../../base/result.ts';
 import type { Outcome } from '../../model/outcome.ts';
 
-/** One run of a layout. `run` is the id of a failure, `rest:ZONE`, or `reads`. */
+/** Specifies one run of a layout. `run` is the id of a failure, `rest:ZONE`, or `reads`. */
 export interface LayoutJob {
   readonly layout: ScenarioDoc;
   readonly load: LayoutLoad;
@@ -27,10 +27,10 @@ export interface LayoutJob {
   readonly run: string;
 }
 
-/** `outcome` is as of the moment when a person would act. */
+/** The result of one run of a layout. `outcome` is as of the time at which an operator would act. */
 export type LayoutAnswer = Result<{ readonly run: LayoutRun; readonly outcome: Outcome }>;
 
-/** Those of the page, and of the command unless others are named. */
+/** The seeds for layout runs: those of the page, and the command line's default. */
 export const LAYOUT_SEEDS = [1, 2, 3] as const;
 
 export const READS_RUN = 'reads';
@@ -38,12 +38,12 @@ export const restRun = (zone: ZoneId): string => `rest:${zone}`;
 
 const THINK_US = 300 * US_PER_MS;
 const ACCOUNTS_EACH = 10;
-/** The same for every layout, or a slow link would read as an outage. */
+/** The write latency that counts as an outage. It is the same for every layout, or a slow link would look like an outage. */
 const WAITS_US = 2 * US_PER_S;
-/** Above two rounds of the safe ts, so that followers answer. */
+/** The staleness of a layout's stale reads. It exceeds two rounds of the safe ts, so that followers can answer. */
 export const STALENESS_US = 45 * US_PER_S;
 
-/** The largest failures come first, since they tell layouts apart. */
+/** The order in which failures are run. The largest come first, since they distinguish layouts best. */
 const URGENCY: readonly FailureKind[] = [
   'city',
   'zone',
@@ -55,7 +55,7 @@ const URGENCY: readonly FailureKind[] = [
   'slow',
 ];
 
-/** The runs of one seed, in the order in which a waiting person wants them. `only` leaves other failures out. */
+/** Returns the run ids for one seed, the most useful first. `only` limits which failures are included. */
 export function runsOf(layout: ScenarioDoc, only: readonly string[] | null = null): string[] {
   const failures = failuresOf(layout)
     .filter(({ id }) => only?.includes(id) ?? true)
@@ -63,7 +63,10 @@ export function runsOf(layout: ScenarioDoc, only: readonly string[] | null = nul
   return [...layout.cluster.azs.map(({ id }) => restRun(id)), ...failures.map(({ id }) => id), READS_RUN];
 }
 
-/** A run from `zone` in which nothing has failed yet. Each Region has a thread of its own, so one that is stuck does not silence the others. */
+/**
+ * Returns a layout's scenario with its workload in `zone` and no failure. Each Region has its own thread, so a stuck Region does not block
+ * the others.
+ */
 export function loaded(
   { layout, load, seed }: Omit<LayoutJob, 'run'>,
   zone: ZoneId,
@@ -85,7 +88,7 @@ export function loaded(
             readPercent: 0,
           } as const,
         ];
-  // The only key of a thread of `mixed` begins with every seventh letter.
+  // Each thread of `mixed` has one key here, and those keys begin with every seventh letter.
   const firstKeys =
     load === 'txn'
       ? threads.map((i) => `t1_r${i * ACCOUNTS_EACH}`)
@@ -94,7 +97,7 @@ export function loaded(
   return { ...layout, seed, cluster, workload, untilUs, waitsUs: WAITS_US, rate: 2 };
 }
 
-/** Under either load the reads need a bank. Their run has a leader read and a stale read from each city. */
+/** Returns the scenario that measures a leader read and a stale read from each city. It always has a bank, since readers need one. */
 export function readsScenario({ layout, seed }: Omit<LayoutJob, 'run' | 'load'>): ScenarioDoc {
   const base = loaded({ layout, load: 'txn', seed }, layout.cluster.clientAz, 2 * STALENESS_US);
   const readers = citiesOf(layout)
@@ -114,7 +117,7 @@ export function readsScenario({ layout, seed }: Omit<LayoutJob, 'run' | 'load'>)
   return { ...base, workload: [bank('bank', { accounts: regionCount(layout) * ACCOUNTS_EACH }), ...readers] };
 }
 
-/** The run of a cell as it was played, to be watched from a second before its failure. */
+/** Returns the scenario that replays one cell of the layouts table, to be watched from a second before its failure. */
 export function cellScenario(
   job: Omit<LayoutJob, 'run'>,
   failure: LayoutFailure,
@@ -134,7 +137,7 @@ export function cellScenario(
   };
 }
 
-/** Shortens the name so that the document stays valid. A suffix that names long zones is shortened too. */
+/** Appends a suffix to a name, shortening the name so that the document stays valid. A suffix with long zone names is shortened too. */
 function withSuffix(name: string, suffix: string): string {
   const room = Math.max(LIMITS.nameChars / 2, LIMITS.nameChars - suffix.length);
   return `${name.slice(0, room)}${suffix}`.slice(0, LIMITS.nameChars);

@@ -4,8 +4,8 @@ import { firstLight } from './first-light.ts';
 import { story } from './story.ts';
 
 /**
- * What a first visit sees: a store dies within seconds, leaders move, nothing is lost. Then the script is over and the
- * cluster stays undisturbed. Twelve threads that think long are the same load as four that hurry, but some go on while others wait.
+ * The story of a first visit: a store dies within seconds, leaders move, and nothing is lost. After the script the cluster stays
+ * undisturbed. Twelve threads with long pauses give the same load as four fast ones, but some continue while others wait.
  */
 export const aStoreDies = story({
   id: 'a-store-dies',

@@ -1,6 +1,6 @@
 import { at, drill } from './drill.ts';
 
-/** Raft paper, figure 2: what an answer says must be on disk. */
+/** The story of the Raft paper's figure 2 rule that a peer must persist its state before it answers. */
 export const ackBeforeDisk = drill({
   id: 'ack-before-disk',
   title: 'Two disks stall, then the power fails',

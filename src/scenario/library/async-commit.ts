@@ -4,7 +4,7 @@ import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
-/** A commit ts that no provider of timestamps has given out. */
+/** The story of async commit, whose commit ts comes from no timestamp provider. */
 export const asyncCommit = story({
   id: 'async-commit',
   title: 'Async commit: committed once all locks are in place',

@@ -1,7 +1,7 @@
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, DRILL_LOAD } from './drill.ts';
 
-/** Placement by zone (PD location labels): replicas of a Region belong into different zones. */
+/** The story of placement by zone (PD location labels): a Region's replicas belong in different zones. */
 export const zoneMove = drill({
   id: 'az-move',
   title: 'PD restores zone isolation',

@@ -1,7 +1,7 @@
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, DRILL_LOAD } from './drill.ts';
 
-/** What PD does with stores that have nothing. */
+/** The story in which PD moves replicas to empty stores. */
 export const balance = drill({
   id: 'balance',
   title: 'Scale-out: PD fills new stores',

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** Everything between apply and the second cluster is slow enough to be overtaken. */
+/** A story in which every stage between apply and the downstream cluster is slow enough for races to happen. */
 export const busyChangefeed = story({
   id: 'busy-feed',
   title: 'A changefeed starts under load',

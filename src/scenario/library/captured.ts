@@ -3,7 +3,7 @@ import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import type { ClusterSpec, WorkloadSpec } from '../document/document.ts';
 import { FOUR_ZONES } from './story.ts';
 
-/** Three zones with a store and two captures, and a recovery site: where the stories about change capture play. */
+/** The cluster for stories about change data capture: a capture, a changefeed, and a downstream cluster in a fourth zone. */
 export const CAPTURED: Partial<ClusterSpec> = {
   azs: FOUR_ZONES,
   etcd: { az: 'az-1' },
@@ -12,13 +12,13 @@ export const CAPTURED: Partial<ClusterSpec> = {
   changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1 }],
 };
 
-/** Without the safe interval, captures do not mend what goes wrong in a store (migration#196). */
+/** Fast timers without the safe interval, so that captures do not mask a store's timestamp errors (migration#196). */
 export const BARE_CONFIG = {
   ...WATCHABLE_CONFIG,
   ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 0 },
 };
 
-/** Puts and deletes all over the key space, from the beginning until `endAtUs`. */
+/** Returns a workload of puts and deletes over the whole key space, from the start until `endAtUs`. */
 export function traffic(more: Partial<Extract<WorkloadSpec, { kind: 'mixed' }>> = {}): WorkloadSpec {
   return {
     kind: 'mixed',

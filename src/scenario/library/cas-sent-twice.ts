@@ -2,7 +2,7 @@ import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import type { ScenarioCommand } from '../document/document.ts';
 import { at, drill, DRILL_LOAD, release } from './drill.ts';
 
-/** The followers still hear store 1, but it hears neither of them. */
+/** Cuts the link from a follower to store 1 only: the follower still hears store 1, but is not heard. */
 const unheard = (store: number): ScenarioCommand => ({
   at: at(0.99),
   do: 'fault',
@@ -11,7 +11,10 @@ const unheard = (store: number): ScenarioCommand => ({
   with: { from: `store-${store}`, to: 'store-1', ways: 'one' },
 });
 
-/** client-go retries `StaleCommand`, which its own comment calls undetermined (internal/locate/region_request.go). */
+/**
+ * The story of a retried compare-and-swap: client-go retries `StaleCommand`, which its own comment calls undetermined
+ * (internal/locate/region_request.go).
+ */
 export const casSentTwice = drill({
   id: 'cas-sent-twice',
   title: 'A compare-and-swap that finds its own value',
@@ -21,7 +24,7 @@ export const casSentTwice = drill({
     'taken. Nobody will ever release that lock.',
   config: {
     ...WATCHABLE_CONFIG,
-    // The client outwaits the cut, and a short log makes the new leader send a snapshot.
+    // The client's timeout outlasts the cut link, and a short log makes the new leader send a snapshot.
     client: { ...WATCHABLE_CONFIG.client, rpcTimeoutUs: at(10) },
     raft: { ...WATCHABLE_CONFIG.raft, logGcCountLimit: 8, logGcTickUs: at(0.3) },
   },

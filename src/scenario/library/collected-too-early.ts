@@ -12,7 +12,7 @@ export const collectedTooEarly = story({
     'ErrGCTTLExceeded.',
   seed: 21,
   cluster: CAPTURED,
-  /** Real clusters keep versions for ten minutes; here for two seconds, and everybody asks twice a second. */
+  /** Real clusters keep versions for ten minutes. This story keeps them for two seconds, and every server checks twice a second. */
   config: {
     ...BARE_CONFIG,
     pd: { ...BARE_CONFIG.pd, gcLifeTimeUs: 2 * US_PER_S, gcRunIntervalUs: 500 * US_PER_MS },

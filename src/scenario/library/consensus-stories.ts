@@ -8,7 +8,7 @@ import { splitVote } from './split-vote.ts';
 import { voteBeforeDisk } from './vote-before-disk.ts';
 import type { Story } from './story.ts';
 
-/** Directed schedules about consensus: what each of its rules is for. */
+/** The scripted stories about Raft consensus, which show what each of its rules is for. */
 export const CONSENSUS_STORIES: readonly Story[] = [
   oneWrite,
   splitVote,

@@ -11,7 +11,7 @@ export const behindIndex = story({
   seed: 4,
   untilUs: 50 * US_PER_S,
   stopWhenDrained: true,
-  // With the 5 s that TiCDC adds, a statement times out after 6 s instead of 125 s.
+  // With `write-timeout=1s` plus the 5 s that TiCDC adds, a statement times out after 6 s instead of 125 s.
   cluster: tablesInto('mysql://root@tidb-1:4000/?write-timeout=1s', 2_600_000),
   config: WATCHABLE_CONFIG,
   workload: bankAndJournal(20, 300),

@@ -37,7 +37,7 @@ export const byName = story({
   workload: [
     { ...TRANSFERS, threads: 2, thinkUs: 80 * US_PER_MS, sumPercent: 5, endAtUs },
     { ...ROWS, id: 'journal', tables: ['bank.journal'], thinkUs: 80 * US_PER_MS },
-    // The drafts are empty until they are renamed, so the cure leaves no row behind.
+    // The table `drafts` is empty until it is renamed, so fixing the filter afterwards misses no row.
     { ...ROWS, id: 'orders', tables: ['bank.orders'], thinkUs: 160 * US_PER_MS },
   ],
   commands: [

@@ -19,10 +19,10 @@ export const columnFirst = story({
   workload: bankAndJournal(6, 40),
   commands: [
     { ...ddlAt(2_000), op: 'addColumn', table: 'journal', column: 'fee', default: 7 },
-    // A reader that keeps up always gets the change first. One with a backlog does not.
+    // The consumer is stopped to build a backlog, since one that keeps up always gets the schema change before the rows.
     { at: 2_500 * US_PER_MS, do: 'kill', process: 'consumer-bank' },
     { at: 3_800 * US_PER_MS, do: 'restart', process: 'consumer-bank' },
-    // Those of one table queue, so the last one commits before jobs with a smaller version.
+    // Schema changes of one table queue up, so the last one here commits before jobs with a smaller version.
     { ...ddlAt(4_000), op: 'addColumn', table: 'journal', column: 'tax' },
     { ...ddlAt(4_000), op: 'addIndex', table: 'journal', column: 'tax' },
     { ...ddlAt(4_000), op: 'addIndex', table: 'journal', column: 'fee' },

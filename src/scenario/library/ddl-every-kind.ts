@@ -3,7 +3,7 @@ import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { bankAndJournal, ddlAt, tablesInto } from './table-parts.ts';
 
-/** Every kind of schema change once. The nemesis adds its own. */
+/** The story with every kind of schema change once. In a sweep, the nemesis adds more. */
 export const everyDdl = story({
   id: 'ddl-every-kind',
   title: 'Every kind of schema change',

@@ -15,7 +15,7 @@ export const jobLock = story({
   config: WATCHABLE_CONFIG,
   workload: bankAndJournal(10),
   commands: [
-    // Store 3 leads the Region of the job table. The link is cut between the job's lock and its commit.
+    // Store 3 leads the Region of the DDL job table. The link is cut between the job's lock and its commit.
     {
       at: 1_900 * US_PER_MS,
       do: 'fault',

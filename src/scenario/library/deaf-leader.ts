@@ -5,14 +5,14 @@ import { cutBetween } from './line-faults.ts';
 
 const TICK_US = 50 * US_PER_MS;
 
-/** Raft thesis, 6.2: a leader that no follower hears. */
+/** The story of a leader that no follower hears (Raft thesis, 6.2). */
 export const deafLeader = drill({
   id: 'deaf-leader',
   title: 'Check-quorum: an isolated leader steps down',
   shows:
     'Store 1 is cut off from the other stores but not from its clients. It must notice that no quorum answers and step down. Otherwise its clients would ' +
     'keep waiting while another store leads.',
-  // Elections take half as long as elsewhere, so that what is long after one fits into the story.
+  // Elections take half as long as in other stories, so that events long after an election still fit into this one.
   config: {
     ...WATCHABLE_CONFIG,
     raft: { ...WATCHABLE_CONFIG.raft, tickUs: TICK_US, leaderLeaseUs: 9 * TICK_US },

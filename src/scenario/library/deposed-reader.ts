@@ -1,7 +1,7 @@
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill } from './drill.ts';
 
-/** Raft thesis, 6.4: a read index is worth something only once a quorum confirmed the leader. */
+/** The story of why a read index is valid only once a quorum has confirmed the leader (Raft thesis, 6.4). */
 export const deposedReader = drill({
   id: 'deposed-reader',
   title: 'A stale read from a deposed leader',

@@ -14,9 +14,9 @@ import type { DesignId } from './designs.ts';
 import { writesRows } from '../workloads/traits.ts';
 import { subjectIdOf } from './subject-of.ts';
 
-/** The design whose verbs, chart and baseline a document gets, be it a story or somebody's own. The first match applies. */
+/** Returns the design whose buttons, chart and baseline a scenario gets, whether it is a story or a user's own. The first match applies. */
 export function designOf(scenario: ScenarioDoc | null): DesignId | null {
-  // A hunt draws its features by chance, so they say nothing about the run.
+  // A hunt's scenario (`drawn-…`) has random features, so they say nothing about what the run is for.
   if (scenario === null || isImported(scenario) || scenario.id.startsWith('drawn-')) return null;
   const { cluster, workload, commands } = scenario;
   if (cluster.streaming !== undefined) return 'partial-checkpoints';
@@ -37,13 +37,16 @@ const BASELINES: Readonly<Record<DesignId, (scenario: ScenarioDoc) => ScenarioDo
   'follower-replication': otherReplication,
 };
 
-/** The run that a design is compared with; null where none is needed. It goes on for as long as the run itself may. */
+/**
+ * Returns the scenario that a design is compared with; null if none is needed. It never stops early, so it lasts as long as the run itself
+ * may.
+ */
 export function baselineOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
   const baseline = BASELINES[design](scenario);
   return baseline && { ...baseline, stopOnViolation: false, stopWhenDrained: false };
 }
 
-/** The figure on each design's card. */
+/** The headline metric on each design's card. */
 export const HEADLINES: Readonly<Record<DesignId, PlottedId>> = {
   'rawkv-cdc': 'writeP50Ms',
   ticdc: 'worstLagMs',
@@ -52,7 +55,7 @@ export const HEADLINES: Readonly<Record<DesignId, PlottedId>> = {
   'follower-replication': 'crossZoneBytes',
 };
 
-/** What a card sets its design against. Beside no CDC at all, RawKV CDC would differ only by assumed costs. */
+/** Returns the scenario that a design's card compares it with. Compared with no CDC at all, RawKV CDC would differ only by assumed costs. */
 export function alternativeOf(design: DesignId, scenario: ScenarioDoc): ScenarioDoc | null {
   return design === 'rawkv-cdc' ? withoutTimestampCache(scenario) : baselineOf(design, scenario);
 }

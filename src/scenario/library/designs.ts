@@ -3,13 +3,13 @@ import type { StoryId } from './catalogue.ts';
 /** The five published designs that Raftide implements. Like the catalogue, this file imports no story. */
 
 export interface Design {
-  /** A talk has no address. */
+  /** The design's publication. `url` is null for a talk. */
   readonly source: { readonly name: string; readonly url: string | null };
-  /** In the order of watching. The first one opens it, and sets it beside its baseline (`document/baselines.ts`). */
+  /** The design's stories, in viewing order. The first introduces the design, and compares it with its baseline (`document/baselines.ts`). */
   readonly stories: readonly [StoryId, ...StoryId[]];
 }
 
-/** Ids are fixed: programs find a design's card by them. */
+/** The published designs by id. Ids never change, because programs find a design's card by them. */
 export const DESIGNS = {
   'rawkv-cdc': {
     source: { name: 'pingyu/tikv#1', url: 'https://github.com/pingyu/tikv/issues/1' },

@@ -10,14 +10,14 @@ import type { Story } from './story.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
-/** The upstream cluster is lost while money moves; each story does something else about it. */
+/** Stories in which the upstream cluster is lost during bank transfers. Each story responds differently. */
 
-/** Two spans on two captures, as two tables would be: a transfer between them arrives in two parts. */
+/** A changefeed with two spans on two captures, as two tables would have: a transfer between them arrives in two parts. */
 const CHANGEFEED = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1, splitKeys: ['t1_r5'] };
 export const POINTS_AND_LOG = { ...FAST_SYNCPOINTS, ...FAST_REDO_LOG };
 export const SECOND_CLUSTER = { stores: 1, replicas: 1, az: 'dr' };
 const DISASTER = { at: 5_900 * US_PER_MS, do: 'disaster' } as const;
-/** One of the two writers falls behind first. */
+/** Cuts one of the two captures off from the downstream cluster, so that it falls behind before the disaster. */
 const CUT: ScenarioCommand = {
   at: 5_200 * US_PER_MS,
   do: 'fault',
@@ -25,7 +25,10 @@ const CUT: ScenarioCommand = {
   fault: 'cut-link',
   with: { from: 'capture-b', to: 'r-store-101' },
 };
-/** Too late for the story. The Recovery view plays it without the disaster, and there replication goes on. */
+/**
+ * Heals the cut, too late to matter in the story. The Recovery tool replays the story without the disaster, and there replication
+ * continues.
+ */
 const MENDED = { at: 6 * US_PER_S, do: 'heal', id: 'cut' } as const;
 const OWNER_DIES = { at: 3_150 * US_PER_MS, do: 'kill', process: 'cdc-owner' } as const;
 const BACKUP = 's3://backup/monday';

@@ -5,8 +5,8 @@ import type { Story, StoryParts } from './story.ts';
 import { story } from './story.ts';
 
 /**
- * Short directed schedules on an upstream cluster alone: three stores in three zones, two Regions that meet at `m`
- * (Region 1 before it, led from store 1; Region 2 after it, led from store 2), a light load on both.
+ * The light workload of a drill. A drill is a short scripted story on an upstream cluster alone: three stores in three zones, and two
+ * Regions split at `m` (Region 1 before it, led from store 1; Region 2 after it, led from store 2).
  */
 export const DRILL_LOAD: Extract<WorkloadSpec, { kind: 'mixed' }> = {
   kind: 'mixed',
@@ -21,12 +21,12 @@ export const DRILL_LOAD: Extract<WorkloadSpec, { kind: 'mixed' }> = {
   valueBytes: 32,
 };
 
-/** Seconds as a moment of the run. */
+/** Converts seconds to a simulated time. */
 export function at(seconds: number): number {
   return Math.round(seconds * US_PER_S);
 }
 
-/** One worker of a store stands still for one Region. */
+/** Returns a command that stalls one worker of a store for one Region. */
 export function hold(
   when: number,
   id: string,
@@ -43,7 +43,7 @@ export function hold(
   };
 }
 
-/** Nothing reaches the store's disk until `disk-N` is released. */
+/** Returns a command that stalls a store's disk until the fault `disk-N` is healed. */
 export function stallDisk(when: number, store: number): ScenarioCommand {
   return {
     at: at(when),

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { FOUR_ZONES, story } from './story.ts';
 
-/** The default: a whole system at work, calm enough to follow, with something happening every few seconds. */
+/** The default story: a whole system at work, calm enough to follow, with something happening every few seconds. */
 export const firstLight = story({
   id: 'first-light',
   title: 'First light: a tour of the whole system',
@@ -52,7 +52,8 @@ export const firstLight = story({
     },
     {
       id: 'first-leader',
-      // The first elections are over in ten milliseconds; the welcome needs a few seconds of the viewer's time.
+      // This caption is timed, because the first elections end within ten milliseconds, and the viewer needs a few seconds to read the
+      // welcome.
       on: { at: 800 * US_PER_MS },
       caption:
         'Every Region is a Raft group of its own. A replica asks for votes, and with a majority it becomes the leader and takes the writes.',

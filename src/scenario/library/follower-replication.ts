@@ -3,21 +3,21 @@ import { at, drill, DRILL_LOAD, release } from './drill.ts';
 import { cutBetween, cutWay } from './line-faults.ts';
 import type { Story } from './story.ts';
 
-/** Follower replication (tikv/rfcs#98): proposed for TiKV, never shipped. */
+/** The stories of follower replication (tikv/rfcs#98), which was proposed for TiKV and never shipped. */
 
 const BROADCAST = {
   ...WATCHABLE_CONFIG,
   replication: { ...WATCHABLE_CONFIG.replication, mode: 'broadcast' },
 } as const;
 
-/** Five voters: two in zones 1 and 2, one in zone 3. */
+/** A cluster of five voters: two each in zones 1 and 2, and one in zone 3. */
 const TWO_TWO_ONE = {
   stores: [{ az: 'az-1' }, { az: 'az-1' }, { az: 'az-2' }, { az: 'az-2' }, { az: 'az-3' }],
   splitKeys: [],
   replicas: 5,
 };
 
-/** A voter in each zone, and a store of columnar replicas beside it. */
+/** A cluster with a voter in each zone, and next to it a store of columnar learners. */
 const THREE_AND_LEARNERS = {
   stores: [
     ...[{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }],
@@ -26,7 +26,7 @@ const THREE_AND_LEARNERS = {
   splitKeys: [],
 };
 
-/** Writes alone, of a size that a bill notices. */
+/** A write-only workload, with values large enough to matter for the traffic bill. */
 const WRITES = { ...DRILL_LOAD, readPercent: 0, valueBytes: 1_000, thinkUs: 10_000 };
 
 export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
@@ -268,7 +268,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       cutBetween(1.5, 'no-4', 3, 4),
       cutWay(1.5, 'no-2', 1, 2),
       cutWay(1.5, 'no-5', 1, 5),
-      // Time to read what the picture shows.
+      // The write comes late, to give the viewer time to read the picture.
       { at: at(2.2), do: 'put', key: 'a', value: 'new' },
       { at: at(2.25), do: 'kill', process: 'store-1' },
       { at: at(2.25), do: 'kill', process: 'store-3' },
@@ -308,7 +308,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
       'could overwrite entries that the new one relies on.',
     config: {
       ...BROADCAST,
-      // In step with the slow disk: what is being read must still be in the log.
+      // Log GC is slowed along with the disk, because the entries being read must still be in the log.
       raft: { ...BROADCAST.raft, logGcTickUs: at(10) },
       replication: { ...BROADCAST.replication, mode: 'forward', logReadUs: at(4) },
     },
@@ -318,7 +318,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     commands: [
       { at: at(1), do: 'kill', process: 'store-5' },
       { at: at(2), do: 'restart', process: 'store-5' },
-      // Store 2 misses the last writes, so that it is not the one to take over.
+      // Store 2 misses the last writes, so that it does not become the next leader.
       cutWay(2.6, 'no-2', 1, 2),
       { at: at(2.8), do: 'kill', process: 'store-1' },
     ],
@@ -357,7 +357,7 @@ export const FOLLOWER_REPLICATION_STORIES: readonly Story[] = [
     config: {
       ...BROADCAST,
       raft: { ...BROADCAST.raft, logGcCountLimit: 60 },
-      // Disks as busy as they are in trouble.
+      // Log reads are as slow as on an overloaded disk.
       replication: {
         ...BROADCAST.replication,
         mode: 'forward',

@@ -1,6 +1,6 @@
 import { at, drill } from './drill.ts';
 
-/** tikv#15035: a vote that takes a lease away from its leader. */
+/** The story of tikv#15035: a restarted store's vote breaks its leader's lease. */
 export const forgottenLease = drill({
   id: 'forgotten-lease',
   title: 'A restarted store forgets a lease',
@@ -13,7 +13,7 @@ export const forgottenLease = drill({
   commands: [
     { at: at(1.5), do: 'put', key: 'a', value: 'old' },
     { at: at(2), do: 'fault', id: 'from-2', fault: 'cut-link', with: { from: 'store-1', to: 'store-2' } },
-    // Just after store 1 has renewed its lease.
+    // Store 3 is killed just after store 1 has renewed its lease.
     { at: at(5.1), do: 'kill', process: 'store-3' },
     { at: at(5.1), do: 'fault', id: 'from-3', fault: 'cut-link', with: { from: 'store-1', to: 'store-3' } },
     { at: at(5.12), do: 'restart', process: 'store-3' },

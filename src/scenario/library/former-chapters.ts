@@ -2,16 +2,19 @@ import type { PathId } from './paths.ts';
 
 type Place = readonly [step: number, stop: number];
 
-/** A chapter of the course up to release 0.5, and where a path now teaches each of its parts. Saved links and progress name them. */
+/**
+ * A chapter of the course up to release 0.5, and where a learning path now teaches each of its parts. Saved links and progress still name
+ * chapters.
+ */
 interface FormerChapter {
   readonly id: string;
   readonly design: PathId;
   readonly watch: readonly [Place, ...Place[]];
-  /** The step that has its question. */
+  /** The step of the path that now has the chapter's question. */
   readonly predict: number;
   readonly do: Place;
   readonly break: Place;
-  /** The steps that count as finished with it. */
+  /** The steps of the path that count as finished if the chapter was. */
   readonly covers: readonly number[];
 }
 

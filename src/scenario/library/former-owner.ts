@@ -18,7 +18,7 @@ export const formerOwner = story({
   config: BARE_CONFIG,
   workload: [traffic({ endAtUs: 10 * US_PER_S, thinkUs: 80_000 })],
   commands: [
-    // B campaigns last, so that the next owner is C.
+    // Capture B campaigns last, so that the next owner is capture C.
     {
       at: 0,
       do: 'fault',

@@ -167,7 +167,7 @@ const FORMER_SCRIPTS: Readonly<Record<string, string>> = {
   'zombie-writer': 'pause 2415, resume 8500',
 };
 
-/** On the story's own timers, or on production timers. */
+/** True if a command was in the story's script in release 0.1.0, on the story's own timers or on production timers. */
 export function wasInScript(story: string, { at, do: action }: ScenarioCommand): boolean {
   const steps = FORMER_SCRIPTS[story]?.split(', ').find((each) => each.startsWith(`${action} `)) ?? '';
   const moments = steps

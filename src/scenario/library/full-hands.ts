@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** What a capture has received is not what it has written. */
+/** The story of a capture that dies with rows that it has received but not yet written. */
 export const fullHands = story({
   id: 'full-hands',
   title: 'A capture dies with unsent rows',
@@ -17,7 +17,7 @@ export const fullHands = story({
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 2 }],
   },
   config: { ...BARE_CONFIG, client: { ...BARE_CONFIG.client, rpcTimeoutUs: 5 * US_PER_S } },
-  // Most keys are written once or twice: what is lost is not made good by a later write.
+  // Most keys are written only once or twice, so that a later write does not hide a lost change.
   workload: [traffic({ keys: 400, endAtUs: 5 * US_PER_S })],
   commands: [
     {

@@ -1,7 +1,7 @@
 import type { ScenarioCommand } from '../document/document.ts';
 import { ms, olderCacheStory } from './timestamps-setup.ts';
 
-/** Twelve writes of a, one every 10 ms from 3.11 s on. */
+/** Twelve writes of the key `a`, one every 10 ms from 3.11 s on. */
 const BURST = Array.from({ length: 12 }, (_, i): ScenarioCommand => ({
   at: ms(3_110 + 10 * i),
   do: 'put',

@@ -1,6 +1,6 @@
 import { ms, olderCacheStory } from './timestamps-setup.ts';
 
-/** tikv#12573. */
+/** The story of tikv#12573: a new leader takes a write before it has flushed its timestamp cache. */
 export const h2FlushTooLate = olderCacheStory({
   id: 'h2-flush-too-late',
   title: 'A write slips in before the flush',

@@ -11,7 +11,7 @@ const slow = (from: string, to: string, addMs: number): ScenarioCommand => ({
   with: { from, to, ways: 'one', addUs: ms(addMs) },
 });
 
-/** migration#196. */
+/** The story of migration#196: a store flushes its timestamp cache before it has won the election. */
 export const h3FlushTooEarly = timestampStory({
   id: 'h3-flush-too-early',
   title: 'A flush before the election is won',

@@ -1,6 +1,6 @@
 import { OLDER_CACHE_BEATS, cutFromPd, healLine, ms, timestampStory } from './timestamps-setup.ts';
 
-/** tikv#13520. */
+/** The first story of tikv#13520: a write is stamped by a follower, and proposed after it has become leader. */
 export const h4aStampedBeforeElected = timestampStory({
   id: 'h4a-stamped-before-elected',
   title: 'Stamped by a follower, proposed by a leader',

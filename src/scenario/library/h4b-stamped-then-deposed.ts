@@ -1,7 +1,7 @@
 import { CAPTURED } from './captured.ts';
 import { ms, timestampStory } from './timestamps-setup.ts';
 
-/** tikv#13520. */
+/** The second story of tikv#13520: a write is stamped in one term, and proposed in a later one. */
 export const h4bStampedThenDeposed = timestampStory({
   id: 'h4b-stamped-then-deposed',
   title: 'Stamped in one term, proposed in another',

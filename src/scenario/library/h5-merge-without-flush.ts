@@ -1,6 +1,6 @@
 import { ms, olderCacheStory } from './timestamps-setup.ts';
 
-/** tikv#12697. */
+/** The story of tikv#12697: a merge brings in data newer than the leader's cached timestamps. */
 export const h5MergeWithoutFlush = olderCacheStory({
   id: 'h5-merge-without-flush',
   title: 'A merge brings in data with newer timestamps',

@@ -1,6 +1,6 @@
 import { cutFromPd, healLine, ms, timestampStory } from './timestamps-setup.ts';
 
-/** The control of H5. */
+/** The control case for `h5-merge-without-flush`: one store leads both Regions, so the merge needs no flush. */
 export const h6MergeOnOneStore = timestampStory({
   id: 'h6-merge-on-one-store',
   title: 'A merge of two Regions that one store leads',

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { MATRIX_CONFIG, THREE_STORES } from './matrix.ts';
 import { story } from './story.ts';
 
-/** A write has its timestamp, and a resolved ts is chosen before it is proposed. */
+/** The story in which a resolved ts is chosen after a write has got its timestamp, but before it is proposed. */
 export const h8LockAfterTs = story({
   id: 'h8-lock-after-ts',
   title: 'A memory lock holds the resolved ts back',

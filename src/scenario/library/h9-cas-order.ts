@@ -3,7 +3,7 @@ import { DEFAULT_LOCKS } from '../workloads/locks.ts';
 import { MATRIX_CONFIG, THREE_STORES } from './matrix.ts';
 import { story } from './story.ts';
 
-/** tikv#13550: of two compare-and-swaps of one key the later one has the smaller timestamp. */
+/** The story of tikv#13550: the later of two compare-and-swaps on one key gets the smaller timestamp. */
 export const h9CasOrder = story({
   id: 'h9-cas-order',
   title: 'Compare-and-swap: one lock, two holders',
@@ -12,7 +12,7 @@ export const h9CasOrder = story({
     'latch, so timestamps follow the order of effects. Without R-TS-IN-LATCH, a swap that is overtaken on its way to the latch succeeds with the smaller ' +
     'timestamp. Its value is never seen, and a second thread takes the lock.',
   cluster: { ...THREE_STORES, captures: [], recovery: null, changefeeds: [] },
-  // A busy pool: a command waits for a thread about as long as for the network.
+  // The scheduler pool is busy: a command waits for a thread about as long as for the network.
   config: { ...MATRIX_CONFIG, store: { ...MATRIX_CONFIG.store, scheduleUs: 300 } },
   workload: [
     {

@@ -3,7 +3,7 @@ import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { BETWEEN_TWO_ACCOUNTS, slowToAccount0, twoAccounts } from './txn-parts.ts';
 
-/** Percolator §2.2: a client dies when it has said of one key only that its transaction is committed. */
+/** The story of a client that dies after sending the commit of only one key of its transaction (Percolator §2.2). */
 export const halfCommitted = story({
   id: 'half-committed',
   title: 'Two-phase commit: the client dies halfway',

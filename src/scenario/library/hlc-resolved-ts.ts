@@ -13,7 +13,7 @@ export const hlcResolvedTs = timestampStory({
   commands: [
     cutFromPd(2),
     { at: ms(1_000), do: 'put', key: 'a', value: 'v1' },
-    // A write that the capture is already subscribed for arrives late, but is not lost.
+    // The capture's link to store 2 is slowed. A write for which it is already subscribed arrives late, but is not lost.
     {
       at: ms(3_400),
       do: 'fault',

@@ -1,7 +1,7 @@
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, DRILL_LOAD } from './drill.ts';
 
-/** One store serves everything until the load is parted and spread. */
+/** The story in which one store serves all requests until its Region is split by load and a leader is moved. */
 export const hotRegion = drill({
   id: 'hot-region',
   title: 'Load-based splitting of a hot Region',

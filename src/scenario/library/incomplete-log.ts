@@ -1,7 +1,7 @@
 import { at, drill, release } from './drill.ts';
 import { lateOrder, ORDER_BEAT } from './late-order.ts';
 
-/** Raft paper, 5.4.1. */
+/** The story of Raft's election restriction (Raft paper, 5.4.1). */
 export const incompleteLog = drill({
   id: 'incomplete-log',
   title: 'A candidate with an incomplete log',

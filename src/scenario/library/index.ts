@@ -71,7 +71,7 @@ import { writeWithoutPd } from './write-without-pd.ts';
 import { STREAMING_STORIES } from './streaming.ts';
 import type { Story } from './story.ts';
 
-/** In the order of `raftide list --json`. Lists for people follow catalogue.ts. */
+/** All stories, in the order of `raftide list --json`. Lists for people follow catalogue.ts. */
 const STORIES: readonly Story[] = [
   firstLight,
   aStoreDies,
@@ -156,7 +156,7 @@ export interface LibraryEntry {
   readonly shows: string;
 }
 
-/** The complete document of a story; null when there is none of this id. */
+/** Returns the complete document of a story; null if no story has this id. */
 export function libraryDoc(id: string): ScenarioDoc | null {
   return STORIES.find((entry) => entry.id === id) ?? null;
 }

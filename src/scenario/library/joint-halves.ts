@@ -3,7 +3,7 @@ import { at, drill, release } from './drill.ts';
 import { cutBetween, cutWay, slowWay } from './line-faults.ts';
 import { withProductionKeepalive } from './story.ts';
 
-/** Raft paper, 6: joint consensus. */
+/** The story of joint consensus (Raft paper, 6). */
 export const jointHalves = drill({
   id: 'joint-halves',
   title: 'Joint consensus needs both majorities',
@@ -23,7 +23,7 @@ export const jointHalves = drill({
     slowWay(0.9, 'late-21', 2, 1, 750_000),
     { at: at(1), do: 'movePeer', region: 1, from: 3, to: 4 },
     cutBetween(1.03, 'no-3', 1, 3),
-    // By now the change is on store 2, whose answer is under way.
+    // By now store 2 has the configuration change, and its reply is in flight.
     cutWay(1.7, 'no-2', 1, 2),
     { at: at(2.5), do: 'put', key: 'a', value: 'new' },
     { at: at(2.55), do: 'fault', id: 'parted', fault: 'partition-az', with: { az: 'az-1' } },

@@ -2,9 +2,8 @@ import type { ScenarioDoc } from '../document/document.ts';
 import type { GroupId, StoryId } from './catalogue.ts';
 
 /**
- * The names under which people look for a story: the terms of the designs' sources, and of the real tools and their manuals. A term
- * belongs here only if the story shows it. Case, spaces and hyphens do not matter to the search. Their Chinese names are in
- * `ui/strings/zh/keywords.ts`.
+ * The search keywords of each story: the terms of the designs' sources, and of the real tools and their manuals. A term belongs here only
+ * if the story shows it. The search ignores case, spaces and hyphens. The Chinese keywords are in `ui/strings/zh/keywords.ts`.
  */
 
 const OF_STORY: Partial<Readonly<Record<StoryId, readonly string[]>>> = {
@@ -294,7 +293,7 @@ const OF_STORY: Partial<Readonly<Record<StoryId, readonly string[]>>> = {
   huge: ['Hibernate Region', 'massive Regions', 'scalability'],
 };
 
-/** Shared by all stories of a topic, so they count for less than a story's own. */
+/** The search keywords that all stories of a topic share. They count for less than a story's own. */
 export const TOPIC_KEYWORDS: Partial<Readonly<Record<GroupId, readonly string[]>>> = {
   regions: ['Raft', 'consensus'],
   timestamps: ['TSO', 'MVCC', 'causality'],
@@ -313,7 +312,7 @@ const SINKS: Readonly<Record<string, string>> = { kafka: 'Kafka', s3: 'S3', mysq
 
 /** A story's own keywords, and those that follow from its document. */
 export function keywordsOf(id: StoryId, { cluster, config }: ScenarioDoc): readonly string[] {
-  // A streaming cluster always reads a topic, but its stories are not about that.
+  // A streaming cluster always reads a Kafka topic, but its stories are not about that, so they get no sink keywords.
   const changefeeds = cluster.streaming === undefined ? cluster.changefeeds : [];
   return [
     ...(OF_STORY[id] ?? []),

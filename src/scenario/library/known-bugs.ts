@@ -4,7 +4,7 @@ import type { StoryId } from './catalogue.ts';
 /** Bugs of the real systems that a story replays. `npm run docs` writes docs/protocols/known-bugs.md from this list. */
 
 export interface KnownBug {
-  /** Its public reports. docs/protocols/README.md#sources explains the short names. */
+  /** The bug's public reports. docs/protocols/README.md#sources explains the short names. */
   readonly reports: readonly string[];
   readonly happened: string;
   readonly stories: readonly StoryId[];
@@ -211,7 +211,7 @@ const REPOSITORIES: Readonly<Record<string, string | undefined>> = {
   etcd: 'etcd-io/etcd',
 };
 
-/** GitHub redirects to the pull request if the number is one. */
+/** Returns the GitHub URL of a report such as `tikv#12573`. GitHub redirects the issue URL if the number is a pull request. */
 export function reportUrl(report: string): string {
   const [name = '', number] = report.split('#');
   return `https://github.com/${must(REPOSITORIES[name], `the repository of ${report}`)}/issues/${number}`;

@@ -2,7 +2,7 @@ import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { begin, commit, idleBank, intoMysql, load, SCRIPTED, seconds, update } from './pessimistic-parts.ts';
 import { story } from './story.ts';
 
-/** A row of this size fills a batch. */
+/** A row size that fills one batch of a transaction. */
 const ROW_BYTES = 16_384;
 const THINK_US = 120_000;
 

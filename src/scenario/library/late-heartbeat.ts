@@ -2,7 +2,7 @@ import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, DRILL_LOAD, release } from './drill.ts';
 import { withProductionKeepalive } from './story.ts';
 
-/** etcd#20418: a leader is stopped, and an old answer to its heartbeat arrives late. */
+/** The story of etcd#20418: a leader is paused, and an old reply to its heartbeat arrives late. */
 export const lateHeartbeat = drill({
   id: 'late-heartbeat',
   title: 'A late heartbeat reply must not renew a lease',
@@ -34,7 +34,7 @@ export const lateHeartbeat = drill({
     release(7.5, 'late-3'),
   ],
   workload: [
-    // The first client reads when it is told to; the other begins when there is a new leader.
+    // The first client reads only on a command. The second starts writing once there is a new leader.
     { ...DRILL_LOAD, id: 'idle', threads: 1, keys: 1, startAtUs: at(10), endAtUs: at(10.1) },
     {
       ...DRILL_LOAD,

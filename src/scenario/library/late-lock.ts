@@ -3,7 +3,7 @@ import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { story } from './story.ts';
 import { BETWEEN_TWO_ACCOUNTS, slowToAccount0, twoAccounts } from './txn-parts.ts';
 
-/** A lock that comes when its transaction was rolled back for lack of it (TiKV, actions::check_txn_status). */
+/** The story of a prewrite that arrives after its transaction was rolled back for lack of that lock (TiKV, actions::check_txn_status). */
 export const lateLock = story({
   id: 'late-lock',
   title: 'A prewrite arrives after its rollback',

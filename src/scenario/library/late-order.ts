@@ -3,10 +3,9 @@ import { at } from './drill.ts';
 import { slowWay } from './line-faults.ts';
 
 /**
- * Store 1 tells store 3 to campaign for Region 1 at once, and the order is 1.3 s on its way: store 1 gives the transfer up
- * after 1 s (an election timeout), leads on and writes on, until the order comes. So an election happens at a moment that
- * is known, which chance decides in all others. The line gets slow in two steps, each too short for store 3 to miss its
- * leader.
+ * Commands that cause an election at a known time instead of a random one. Store 1 tells store 3 to campaign for Region 1 at once, and that
+ * message takes 1.3 s. Store 1 aborts the transfer after 1 s (an election timeout), and keeps leading and writing until the message
+ * arrives. The link is slowed in two steps, each too short for store 3 to miss its leader.
  */
 export const lateOrder: readonly ScenarioCommand[] = [
   slowWay(1, 'late', 1, 3, 650_000),

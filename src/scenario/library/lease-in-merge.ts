@@ -1,7 +1,7 @@
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, DRILL_LOAD, hold, release } from './drill.ts';
 
-/** tikv#8056: a lease that outlives its Region. */
+/** The story of tikv#8056: a leader's lease outlives its merged Region. */
 export const leaseInMerge = drill({
   id: 'lease-in-merge',
   title: 'A lease that outlives its Region',
@@ -10,7 +10,7 @@ export const leaseInMerge = drill({
     'to the merged one. The leader must drop its lease before it tells any follower that the merge is committed.',
   config: {
     ...WATCHABLE_CONFIG,
-    // A lease as long as in production, so that it lasts while one watches.
+    // The lease is as long as in production, so that it lasts while the viewer watches.
     raft: { ...WATCHABLE_CONFIG.raft, electionTicks: 100, leaderLeaseUs: at(9) },
   },
   cluster: { clients: 2 },
@@ -21,7 +21,7 @@ export const leaseInMerge = drill({
     release(5, 'slow-1'),
   ],
   workload: [
-    // The first client has nothing to do until it is told to, and so no routes.
+    // The first client is idle until a command uses it, and so has no cached routes.
     { ...DRILL_LOAD, id: 'idle', threads: 1, keys: 1, startAtUs: at(7), endAtUs: at(7.2) },
     { ...DRILL_LOAD, id: 'readers', threads: 1, keys: 1, readPercent: 100, endAtUs: at(5.5) },
   ],

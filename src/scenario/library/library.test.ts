@@ -31,7 +31,7 @@ describe.each(stories)('%s', (_, scenario) => {
   test('keeps the ratios that the protocols depend on', () => {
     const { raft, causalTs, ticdc } = scenario.config;
     expect(raft.leaderLeaseUs).toBe(raft.tickUs * raft.electionTicks * 0.9);
-    // Without the safe interval a story shows what the stores do by themselves.
+    // A story may switch the safe interval off, to show what the stores do by themselves.
     if (ticdc.safeIntervalUs > 0) expect(ticdc.safeIntervalUs).toBeGreaterThanOrEqual(causalTs.allocAheadUs);
     expect(ticdc.sessionTtlUs).toBeGreaterThanOrEqual(10 * ticdc.ownerTickUs);
   });

@@ -1,17 +1,17 @@
 import type { ScenarioCommand } from '../document/document.ts';
 import { at } from './drill.ts';
 
-/** What store `from` sends to store `to` takes longer from now on. */
+/** Returns a command that delays all messages from store `from` to store `to`. */
 export function slowWay(when: number, id: string, from: number, to: number, addUs: number): ScenarioCommand {
   return { at: at(when), do: 'fault', id, fault: 'slow-link', with: { ...way(from, to), addUs } };
 }
 
-/** Nothing that store `from` sends comes to store `to` from now on. */
+/** Returns a command that cuts the link from store `from` to store `to`, in that direction only. */
 export function cutWay(when: number, id: string, from: number, to: number): ScenarioCommand {
   return { at: at(when), do: 'fault', id, fault: 'cut-link', with: way(from, to) };
 }
 
-/** Nothing passes between two stores from now on. */
+/** Returns a command that cuts the link between two stores in both directions. */
 export function cutBetween(when: number, id: string, from: number, to: number): ScenarioCommand {
   return { at: at(when), do: 'fault', id, fault: 'cut-link', with: { ...way(from, to), ways: 'both' } };
 }

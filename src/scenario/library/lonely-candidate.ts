@@ -1,6 +1,6 @@
 import { at, drill } from './drill.ts';
 
-/** Raft thesis, 9.6: why a peer asks before it campaigns. */
+/** The story of why a peer holds a pre-vote before it campaigns (Raft thesis, 9.6). */
 export const lonelyCandidate = drill({
   id: 'lonely-candidate',
   title: 'Pre-vote: an isolated store rejoins quietly',

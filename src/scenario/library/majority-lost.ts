@@ -1,6 +1,6 @@
 import { at, drill, DRILL_LOAD } from './drill.ts';
 
-/** tikv#10483: two of three replicas are gone, and the third is to go on. */
+/** The story of tikv#10483: two of three replicas are lost, and the third must carry on. */
 export const majorityLost = drill({
   id: 'majority-lost',
   title: 'Two of three replicas are lost for good',

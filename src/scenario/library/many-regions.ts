@@ -4,13 +4,14 @@ import type { ClusterSpec } from '../document/document.ts';
 import { story } from './story.ts';
 
 /**
- * Clusters of the size that people run. The protocols are the same; what changes is what can be looked at: no longer
- * one cell but patterns, which is why the map draws replicas as marks.
+ * Stories with clusters of production size. The protocols are the same, but a viewer now sees patterns instead of single cells, which is
+ * why the map draws replicas as marks.
  */
+
 const ZONES = ['az-1', 'az-2', 'az-3'];
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
-/** The place `part` (0 … 1) of the alphabet as three letters: the load spreads its keys evenly over it. */
+/** Returns the three-letter key at the fraction `part` (0 to 1) of the alphabet, over which the workload spreads its keys evenly. */
 export function keyAt(part: number): string {
   let index = Math.floor(part * LETTERS.length * LETTERS.length * LETTERS.length);
   let key = '';
@@ -21,7 +22,7 @@ export function keyAt(part: number): string {
   return key;
 }
 
-/** Stores dealt to three zones in turn, and `regions` Regions of about the same size. */
+/** Returns a cluster with its stores assigned to three zones in turn, and `regions` Regions of about the same size. */
 function clusterOf(stores: number, regions: number): Partial<ClusterSpec> {
   return {
     stores: Array.from({ length: stores }, (_, index) => ({ az: ZONES[index % ZONES.length] ?? 'az-1' })),
@@ -30,7 +31,7 @@ function clusterOf(stores: number, regions: number): Partial<ClusterSpec> {
   };
 }
 
-/** A hundred Regions: small cells, each still with its number. */
+/** The story with a hundred Regions, which the map draws as small cells that still show their numbers. */
 export const large = story({
   id: 'large',
   title: 'A hundred Regions on nine stores',
@@ -76,7 +77,7 @@ export const large = story({
   rate: 0.2,
 });
 
-/** A thousand Regions: marks. Those that nobody writes to fall asleep, which is what makes such a number possible. */
+/** The story with a thousand Regions, which the map draws as marks. Idle Regions hibernate, which makes that many possible. */
 export const huge = story({
   id: 'huge',
   title: 'A thousand Regions on thirty stores',

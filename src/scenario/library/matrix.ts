@@ -6,11 +6,11 @@ import type { Story, StoryParts } from './story.ts';
 import { FOUR_ZONES, story } from './story.ts';
 
 /**
- * The parts that the cases of the correctness matrix share. The workload is the same in all: N threads, each with M
- * keys of its own; every key is put with v, then with v + 1. In the end all N × M keys must read v + 1 in both
- * clusters. Defaults are small enough to watch; `--set workload.threads=400 --set workload.keys=1000` makes it the full
- * size.
+ * The parts that the RawKV CDC test cases (the correctness matrix) share. All have the same workload: N threads, each with M keys of its
+ * own; every key is put with v, then with v + 1. In the end all N × M keys must read v + 1 in both clusters. The defaults are small enough
+ * to watch; `--set workload.threads=400 --set workload.keys=1000` gives the full size.
  */
+
 /** When the first put is sent. */
 export const LOAD_STARTS_US = 600 * US_PER_MS;
 
@@ -21,7 +21,7 @@ export const MATRIX_WORKLOAD: CounterSpec = {
   id: 'counter',
   threads: 8,
   keys: 12,
-  // By then the owner is elected and a changefeed that exists from the start is at work.
+  // By this time the owner is elected, and a changefeed that exists from the start is running.
   startAtUs: LOAD_STARTS_US,
   thinkUs: 20 * US_PER_MS,
   pauseBetweenUs: 0,
@@ -29,7 +29,7 @@ export const MATRIX_WORKLOAD: CounterSpec = {
   valueBytes: 64,
 };
 
-/** As on a test bed, both clusters stand in one city: less than 3 ms round trip. */
+/** Settings with both clusters in one city, as on a test bed: less than 3 ms round trip. */
 export const MATRIX_CONFIG: SystemConfig = {
   ...WATCHABLE_CONFIG,
   net: { ...WATCHABLE_CONFIG.net, crossClusterUs: 1 * US_PER_MS },
@@ -37,7 +37,7 @@ export const MATRIX_CONFIG: SystemConfig = {
 
 export const MATRIX_CHANGEFEED: ChangefeedSpec = { id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1 };
 
-/** Cases 1 and 2: one PD, one store, one capture, and a second cluster of one PD and one store (T1, T2). */
+/** The cluster of cases 1 and 2: one PD, one store, one capture, and a downstream cluster of one PD and one store (T1, T2). */
 export const SINGLE_STORE: Partial<ClusterSpec> = {
   azs: [
     { id: 'az-1', name: 'AZ 1' },
@@ -50,7 +50,7 @@ export const SINGLE_STORE: Partial<ClusterSpec> = {
   changefeeds: [MATRIX_CHANGEFEED],
 };
 
-/** Case 3: one PD, three stores, one capture (T3). */
+/** The cluster of case 3: one PD, three stores, one capture (T3). */
 export const THREE_STORES: Partial<ClusterSpec> = {
   azs: FOUR_ZONES,
   captures: [{ az: 'az-1' }],
@@ -58,10 +58,10 @@ export const THREE_STORES: Partial<ClusterSpec> = {
   changefeeds: [MATRIX_CHANGEFEED],
 };
 
-/** Eight Regions to begin with, so that there is something to merge and to hand over from the first moment. */
+/** Split keys for eight initial Regions, so that merges and leader transfers are possible from the start. */
 export const EIGHT_REGIONS: readonly string[] = ['d', 'g', 'j', 'm', 'p', 's', 'v'];
 
-/** More than any load lasts: the engine stops churning when the workloads have finished. */
+/** A repeat count that outlasts any workload. The engine stops the churn when the workloads have finished. */
 const CHURN_UNTIL_DONE = 10_000;
 
 /** Repeats an operation from shortly after the first writes until the workload has finished, whatever its size. */

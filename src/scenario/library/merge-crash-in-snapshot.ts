@@ -1,7 +1,7 @@
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, DRILL_LOAD, hold, release } from './drill.ts';
 
-/** tikv#7027: a crash while a snapshot replaces the Regions under it. */
+/** The story of tikv#7027: a store crashes while a merged Region's snapshot replaces the Regions that it covers. */
 export const mergeCrashInSnapshot = drill({
   id: 'merge-crash-in-snapshot',
   title: 'A crash during the snapshot of a merged Region',

@@ -1,6 +1,6 @@
 import { at, drill, hold, release } from './drill.ts';
 
-/** tikv#6460: two attempts to merge, and a peer that is still at the first. */
+/** The story of tikv#6460: a merge is attempted twice, while one peer is still at the first attempt. */
 export const mergeGenerations = drill({
   id: 'merge-generations',
   title: 'A slow replica and a retried merge',
@@ -8,7 +8,7 @@ export const mergeGenerations = drill({
     'A merge is rolled back, writes resume, and a second attempt succeeds while the replica on store 3 is still at the first. It must not mistake the first ' +
     'PrepareMerge for the second, or it loses the writes in between.',
   commands: [
-    // The target's leader does not see the PrepareMerge, so the first attempt hangs.
+    // The target Region's leader does not see the PrepareMerge, so the first merge attempt hangs.
     hold(1, 'slow-1', 1, 2),
     { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
     hold(1.5, 'slow-3', 3, 2),

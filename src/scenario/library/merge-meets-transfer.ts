@@ -1,6 +1,6 @@
 import { at, drill, DRILL_LOAD } from './drill.ts';
 
-/** Issue 4: what races with splits and merges in the real system. */
+/** The story of the operations that race with splits and merges in the real system. */
 export const mergeMeetsTransfer = drill({
   id: 'merge-meets-transfer',
   title: 'Splits, a merge and a transfer collide',
@@ -8,7 +8,7 @@ export const mergeMeetsTransfer = drill({
     'Two splits of one Region at once, requests with a stale epoch, a transfer just before a merge, and a merge while a store is dead. Some of these ' +
     'are refused or retried, and nothing is lost.',
   commands: [
-    // An operator's hand is quicker than PD, which would do one thing after the other.
+    // Removing each operator by hand lets the next one start at once. PD would run them one after the other.
     { at: at(1), do: 'splitRegion', region: 1, key: 'd' },
     { at: at(1.0003), do: 'removeOperator', region: 1 },
     { at: at(1.0006), do: 'splitRegion', region: 1, key: 'h' },

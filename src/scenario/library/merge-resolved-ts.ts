@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED } from './captured.ts';
 import { story } from './story.ts';
 
-/** Reproduced on TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. */
+/** The story of a loss that was reproduced on TiKV 8.5.5: docs/protocols/known-bugs.md#a-slow-merge-loses-changes. */
 export const mergeResolvedTs = story({
   id: 'merge-resolved-ts',
   title: 'A resolved ts for a merged-away Region',

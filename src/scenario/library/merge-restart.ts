@@ -1,6 +1,6 @@
 import { at, drill, DRILL_LOAD, hold, release } from './drill.ts';
 
-/** tikv#5868: a store restarts in the middle of a merge. */
+/** The story of tikv#5868: a store restarts in the middle of a merge. */
 export const mergeRestart = drill({
   id: 'merge-restart',
   title: 'A restart in the middle of a merge',

@@ -1,6 +1,6 @@
 import { at, drill, hold, release } from './drill.ts';
 
-/** tikv#6584: who may roll a merge back. */
+/** The story of tikv#6584: only a majority may roll a merge back. */
 export const mergeRollbackMinority = drill({
   id: 'merge-rollback-minority',
   title: 'A merge rollback needs a majority',
@@ -8,9 +8,9 @@ export const mergeRollbackMinority = drill({
     'One store has applied a merge, and the others have not. Then the target’s replica is removed from the store that leads the source, so the target seems ' +
     'gone from there. One store’s view must not roll the merge back.',
   commands: [
-    // Store 1 leads the target. It proposes the CommitMerge only once store 2 cannot hear it.
+    // Store 1 leads the target Region. It proposes the CommitMerge only once store 2 cannot hear it.
     hold(1, 'slow-1', 1, 2),
-    // The target on store 3 has the CommitMerge in its log and does not apply it.
+    // The target Region's replica on store 3 has the CommitMerge in its log, and does not apply it.
     hold(1, 'slow-3', 3, 1),
     { at: at(1.2), do: 'mergeRegion', region: 2, target: 1 },
     { at: at(1.4), do: 'fault', id: 'cut', fault: 'cut-link', with: { from: 'store-1', to: 'store-2' } },

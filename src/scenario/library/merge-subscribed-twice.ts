@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** What the range lock of a client is for. */
+/** The story of why a capture locks a key range before it subscribes to it. */
 export const mergeSubscribedTwice = story({
   id: 'merge-subscribed-twice',
   title: 'A merged Region must be subscribed only once',

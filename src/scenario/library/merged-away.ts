@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** tikv#7356. */
+/** The story of tikv#7356: a capture subscribes to a Region that is about to be merged away. */
 export const mergedAway = story({
   id: 'merged-away',
   title: 'A subscription to a Region that is merged away',

@@ -4,10 +4,13 @@ import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 import { FOUR_ZONES, story } from './story.ts';
 
-/** When the load ends: a nemesis has made its trouble by then, and everything is healed. */
+/** When the workload ends. By then a nemesis has injected its faults, and healed them all. */
 const LOAD_US = 30 * US_PER_S;
 
-/** Four stores for three replicas: there is always somewhere to move to. Splits, merges and moves are the nemesis's to add. */
+/**
+ * The story for sweeps with a nemesis, which adds the splits, merges and moves. It has four stores for three replicas, so a replica can
+ * always move.
+ */
 export const nemesisTikv = story({
   id: 'nemesis-tikv',
   title: 'Playground: TiKV and change capture',
@@ -20,7 +23,7 @@ export const nemesisTikv = story({
     stores: [{ az: 'az-1' }, { az: 'az-2' }, { az: 'az-3' }, { az: 'az-3' }],
     // The accounts have two Regions of their own, after all raw keys; a merge may put both on one Region.
     splitKeys: ['g', 'n', 't', 't1_r0', 't1_r4'],
-    // Whoever of the three leads may fall: the others elect one of themselves.
+    // PD has three members, so that its leader may fail and the others elect a new one.
     pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] },
     etcd: null,
     captures: [{ az: 'az-1' }, { az: 'az-2' }],
@@ -28,7 +31,8 @@ export const nemesisTikv = story({
     changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 2 }],
   },
   config: WATCHABLE_CONFIG,
-  // Only TiKV is in trouble here. That a capture may write after its lease is a known hole, the subject of zombie-writer.
+  // R-FENCE is on because only TiKV is under test here. A capture writing after its lease has ended is a known flaw, shown in
+  // `zombie-writer`.
   rules: { off: [], on: ['R-FENCE'] },
   workload: [
     {
@@ -51,7 +55,7 @@ export const nemesisTikv = story({
       accounts: 8,
       endAtUs: LOAD_US,
       thinkUs: 250 * US_PER_MS,
-      // Ten times faster, as everything else: who dies while it holds locks is cleaned up after in a third of a second.
+      // The lock TTL is ten times shorter, like all timers: a dead client's locks are cleaned up after a third of a second.
       lockTtlMs: 300,
     },
   ],

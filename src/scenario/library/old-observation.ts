@@ -15,7 +15,7 @@ export const oldObservation = story({
   untilUs: 14 * US_PER_S,
   stopWhenDrained: true,
   cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES },
-  /** So far apart that a quorum takes a moment: between the two observations the transactions end. */
+  /** The zones are far enough apart that a quorum takes noticeable time, so the transactions end between the two observations. */
   config: { ...BARE_CONFIG, net: { ...BARE_CONFIG.net, crossAzUs: 20 * US_PER_MS } },
   workload: [
     traffic({ threads: 2, startAtUs: 1 * US_PER_S, endAtUs: 12 * US_PER_S, thinkUs: 200 * US_PER_MS }),
@@ -26,8 +26,8 @@ export const oldObservation = story({
       threads: 16,
       accounts: 240,
       sumPercent: 0,
-      // The moment in which the accounts are open: all threads begin together, each with a single transfer. Hardly
-      // anybody locks these keys again: only a new lock of the same key would push a dead one out of the tracker.
+      // The bank runs only for the moment in which its accounts are open: all threads begin together, each with a single transfer. These
+      // keys are hardly ever locked again, and only a new lock on the same key would push a stale one out of the lock tracker.
       startAtUs: 4_743 * US_PER_MS,
       endAtUs: 4_870 * US_PER_MS,
       thinkUs: 0,
@@ -43,7 +43,7 @@ export const oldObservation = story({
     },
     { at: 3_200 * US_PER_MS, do: 'pauseChangefeed', changefeed: 'cf-1' },
     { at: 4 * US_PER_S, do: 'resumeChangefeed', changefeed: 'cf-1' },
-    // In the middle between the locks of the transfers and their commits, which come a quorum's answer apart.
+    // The fault is healed midway between the transfers' locks and their commits, which are one quorum round trip apart.
     { at: 4_897 * US_PER_MS, do: 'heal', id: 'behind' },
   ],
   beats: [

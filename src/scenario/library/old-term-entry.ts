@@ -4,7 +4,7 @@ import { at, drill, release } from './drill.ts';
 import { lateOrder, ORDER_BEAT } from './late-order.ts';
 import { cutBetween, slowWay } from './line-faults.ts';
 
-/** Written to store 1 alone, 10 ms apart: each is an entry of its own. */
+/** Six puts sent directly to store 1, 10 ms apart, so that each is its own log entry. */
 const WRITES: readonly ScenarioCommand[] = ['a', 'b', 'c', 'd', 'e', 'f'].map((key, i) => ({
   at: at(2.8 + i / 100),
   do: 'put',
@@ -13,7 +13,7 @@ const WRITES: readonly ScenarioCommand[] = ['a', 'b', 'c', 'd', 'e', 'f'].map((k
   store: 1,
 }));
 
-/** Raft paper, 5.4.2 and figure 8. */
+/** The story of committing entries from earlier terms (Raft paper, 5.4.2 and figure 8). */
 export const oldTermEntry = drill({
   id: 'old-term-entry',
   title: 'Raft’s Figure 8: an entry from an earlier term',
@@ -24,7 +24,8 @@ export const oldTermEntry = drill({
   config: {
     ...WATCHABLE_CONFIG,
     raft: { ...WATCHABLE_CONFIG.raft, maxSizePerMsgBytes: 64, maxInflightMsgs: 1 },
-    // A line that was cut is noticed before it is healed: otherwise it loses what is said next, which may be a request for votes.
+    // The keepalive is short so that a cut is noticed before it is healed. Otherwise the link would lose its next message, which may be a
+    // vote request.
     net: { ...WATCHABLE_CONFIG.net, keepaliveTimeoutUs: 500_000 },
   },
   seed: 2,
@@ -33,7 +34,7 @@ export const oldTermEntry = drill({
   commands: [
     { at: at(0.5), do: 'put', key: 'a', value: 'first' },
     ...lateOrder,
-    // Quorum confirmed: without it store 1 takes no write after a transfer that was given up.
+    // This read confirms the quorum. Without that, store 1 takes no write after an aborted transfer.
     { at: at(2.73), do: 'get', key: 'a' },
     cutBetween(2.77, 'cut-12', 1, 2),
     ...WRITES,

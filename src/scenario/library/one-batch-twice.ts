@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** migration#194. */
+/** The story of migration#194: one batch writes the same key twice. */
 export const oneBatchTwice = story({
   id: 'one-batch-twice',
   title: 'A batch writes the same key twice',

@@ -5,7 +5,7 @@ function put(when: number, value: string): ScenarioCommand {
   return { at: at(when), do: 'put', key: 'a', value };
 }
 
-/** One Region, one key and four writes, with no other load: every entry of the log can be followed by eye. */
+/** The story with one Region, one key and four writes, and no other load, so that a viewer can follow every log entry. */
 export const oneWrite = drill({
   id: 'one-write',
   title: 'One write, three copies',

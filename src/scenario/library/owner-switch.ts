@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** tiflow#6550. */
+/** The story of tiflow#6550: the owner changes while a span is being moved. */
 export const ownerSwitch = story({
   id: 'owner-switch',
   title: 'A new owner in the middle of a move',

@@ -32,7 +32,10 @@ export function questionAt(place: PathPlace): Question | undefined {
   return Object.values(QUESTIONS).find(({ path, before }) => path === place.design && ids.includes(before));
 }
 
-/** The run of a step, with its stops as captions; null if there is no such step. A Result goes on with its story's own captions. */
+/**
+ * Returns the scenario of a path's step, with its stops as captions; null if there is no such step. The Result step keeps its story's own
+ * captions.
+ */
 export function stepRun(place: PathPlace): ScenarioDoc | null {
   const step = stepAt(place);
   if (step === undefined) return null;

@@ -4,7 +4,7 @@ import { DEFAULT_MIXED } from '../workloads/mixed.ts';
 
 const MIXED = { ...DEFAULT_MIXED, kind: 'mixed', id: 'load', threads: 2, keys: 20, thinkUs: ms(60) } as const;
 
-/** Two members grant timestamps at once. */
+/** The story in which a paused PD leader could grant timestamps at the same time as its successor. */
 export const pdLeaderPaused = timestampStory({
   id: 'pd-leader-paused',
   title: 'A PD leader is paused past its lease',

@@ -4,9 +4,12 @@ import type { ClusterSpec, ScenarioCommand } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import type { BankWorkload } from '../workloads/bank.ts';
 
-/** What the stories of named transactions share. Their rows are in banks of their own, so that no seed's load gets in their way. */
+/**
+ * The parts that the stories of named transactions share. Those transactions use their own bank, so that the workload never conflicts with
+ * them on any seed.
+ */
 
-/** It runs the named transactions, and captions can tell its records from those of the load. */
+/** The client that runs the named transactions, so that captions can tell its records from the workload's. */
 export const SCRIPTED = 'client-2';
 
 export const seconds = (count: number): number => Math.round(count * US_PER_S);
@@ -22,7 +25,7 @@ export function intoMysql(splitKeys: readonly string[]): Partial<ClusterSpec> {
   };
 }
 
-/** Transfers with TiDB's defaults. */
+/** Returns a bank workload of transfers with TiDB's transaction defaults. */
 export function load(id: string, firstAccount: number, accounts: number, endS: number): BankWorkload {
   return {
     ...{ ...DEFAULT_BANK, ...TIDB_DEFAULTS, kind: 'bank', id, firstAccount, accounts },
@@ -30,12 +33,12 @@ export function load(id: string, firstAccount: number, accounts: number, endS: n
   };
 }
 
-/** It opens its accounts, and leaves them to the script. */
+/** Returns a bank workload that only opens its accounts, and leaves them to the script. */
 export function idleBank(id: string, firstAccount: number, accounts: number): BankWorkload {
   return { ...load(id, firstAccount, accounts, 0), thinkUs: 500 * US_PER_MS, endAtUs: 1 };
 }
 
-/** Accounts 0 to 3 are in Region 1, 4 to 7 in Region 2, and the rest in Region 3 with the load. */
+/** Returns a cluster and workload in which accounts 0 to 3 are in Region 1, 4 to 7 in Region 2, and the rest in Region 3 with the load. */
 export function threeRegions(endS: number) {
   return {
     cluster: intoMysql(['t1_r4', 't1_r8']),

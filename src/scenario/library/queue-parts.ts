@@ -3,7 +3,7 @@ import type { ClusterSpec, ScenarioCommand, WorkloadSpec } from '../document/doc
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { FOUR_ZONES } from './story.ts';
 
-/** What the stories of queues and files have in common: a bank whose changes leave for one other system, and no second cluster. */
+/** Returns the cluster for stories of queues and files: one changefeed carries a bank to `sink`, and there is no downstream cluster. */
 export function bankInto(sink: string): Partial<ClusterSpec> {
   return {
     azs: FOUR_ZONES,
@@ -14,7 +14,7 @@ export function bankInto(sink: string): Partial<ClusterSpec> {
   };
 }
 
-/** Whichever capture a seed gives the span to, the first one writes from now on. */
+/** Moves the span to capture A, so that A writes from then on, whichever capture a seed gave the span to. */
 export const A_WRITES: ScenarioCommand = {
   at: 3 * US_PER_S,
   do: 'moveSpan',

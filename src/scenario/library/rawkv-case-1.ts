@@ -1,6 +1,6 @@
 import { matrixCase, SINGLE_STORE } from './matrix.ts';
 
-/** T1: the pipeline alone, nothing goes wrong. */
+/** RawKV test case T1: the pipeline alone, with no faults. */
 export const rawkvCase1 = matrixCase({
   id: 'rawkv-case-1',
   title: 'RawKV case 1: the pipeline',

@@ -1,7 +1,7 @@
 import { US_PER_MS } from '../../model/time.ts';
 import { MATRIX_CHANGEFEED, matrixCase, SINGLE_STORE } from './matrix.ts';
 
-/** T2: the changefeed starts when all is written, so everything must come from the incremental scan. */
+/** RawKV test case T2, with the changefeed starting after all writes, so that everything must come from the incremental scan. */
 export const rawkvCase2After = matrixCase({
   id: 'rawkv-case-2-after',
   title: 'RawKV case 2: changefeed after the puts',

@@ -1,7 +1,10 @@
 import { US_PER_MS } from '../../model/time.ts';
 import { MATRIX_CHANGEFEED, MATRIX_WORKLOAD, matrixCase, SINGLE_STORE } from './matrix.ts';
 
-/** T2: the changefeed starts between the first and the second put, so the two halves come by different ways. */
+/**
+ * RawKV test case T2, with the changefeed starting between the first and the second put, so that changes come partly by scan and partly
+ * live.
+ */
 export const rawkvCase2Between = matrixCase({
   id: 'rawkv-case-2-between',
   title: 'RawKV case 2: changefeed between the puts',

@@ -1,7 +1,7 @@
 import { US_PER_MS } from '../../model/time.ts';
 import { churning, matrixCase, THREE_STORES } from './matrix.ts';
 
-/** T3 with splits: Regions divide under the load. */
+/** RawKV test case T3 with splits: Regions are split under load. */
 export const rawkvCase31Split = matrixCase({
   id: 'rawkv-case-3-1-split',
   title: 'RawKV case 3.1: splits under load',

@@ -1,7 +1,7 @@
 import { US_PER_MS } from '../../model/time.ts';
 import { churning, EIGHT_REGIONS, MATRIX_WORKLOAD, matrixCase, THREE_STORES } from './matrix.ts';
 
-/** T3 with merges: neighbours are merged under the load, and splits keep providing new ones. */
+/** RawKV test case T3 with merges: neighbours are merged under load, and splits keep providing new ones. */
 export const rawkvCase32Merge = matrixCase({
   id: 'rawkv-case-3-2-merge',
   title: 'RawKV case 3.2: merges under load',
@@ -9,7 +9,7 @@ export const rawkvCase32Merge = matrixCase({
     'Neighbouring Regions are merged while every key is put twice, and split again so that there is always something to merge. The surviving leader must ' +
     'not use stale timestamps.',
   cluster: { ...THREE_STORES, splitKeys: EIGHT_REGIONS },
-  // Long enough for several merges at the size one watches.
+  // With more keys, the workload lasts long enough for several merges even at the small default size.
   workload: [{ ...MATRIX_WORKLOAD, keys: 40 }],
   // A Region must live longer than its resolved ts lags, or every new subscription scans from the same old checkpoint.
   churn: [

@@ -1,7 +1,7 @@
 import { US_PER_MS } from '../../model/time.ts';
 import { churning, EIGHT_REGIONS, matrixCase, THREE_STORES } from './matrix.ts';
 
-/** T3 with leader transfers: leadership wanders under the load. */
+/** RawKV test case T3 with leader transfers: leadership keeps moving under load. */
 export const rawkvCase33Transfer = matrixCase({
   id: 'rawkv-case-3-3-transfer',
   title: 'RawKV case 3.3: leader transfers under load',
@@ -23,7 +23,7 @@ export const rawkvCase33Transfer = matrixCase({
     },
     {
       id: 'synced',
-      // Nine Regions, one of them downstream, have theirs from their first election.
+      // The first nine `ts.synced` events come from the first elections of the nine Regions, one of them downstream.
       on: { kind: 'ts.synced', nth: 10 },
       caption:
         'The new leader has fetched fresh timestamps and accepts writes. Otherwise a key’s second put could get the older timestamp.',

@@ -1,6 +1,6 @@
 import { at, drill, hold, release } from './drill.ts';
 
-/** tikv#1682: a read that waits while its Region shrinks. */
+/** The story of tikv#1682: a read waits while a split shrinks its Region. */
 export const readAcrossSplit = drill({
   id: 'read-across-split',
   title: 'A read that waits while its Region is split',

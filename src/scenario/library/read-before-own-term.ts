@@ -1,7 +1,7 @@
 import { at, drill, release, stallDisk } from './drill.ts';
 import { slowWay } from './line-faults.ts';
 
-/** tikv#6340, etcd#7332: what a new leader does not know yet. */
+/** The story of tikv#6340 and etcd#7332: a new leader does not yet know the latest commit index. */
 export const readBeforeOwnTerm = drill({
   id: 'read-before-own-term',
   title: 'A new leader must commit before it serves reads',
@@ -12,9 +12,9 @@ export const readBeforeOwnTerm = drill({
   cluster: { splitKeys: [] },
   commands: [
     { at: at(0.5), do: 'put', key: 'a', value: 'first' },
-    // Renews the lease: the write need not wait for a quorum to confirm the leader first.
+    // This read renews the lease, so the write need not wait for a quorum to confirm the leader first.
     { at: at(1.45), do: 'get', key: 'a' },
-    // Store 2 later than store 3: so it is the answer of store 3 that commits the write, and the order to lead is next.
+    // Store 2 gets messages later than store 3, so store 3's reply commits the write, and the order to take over follows directly.
     slowWay(1.5, 'late-12', 1, 2, 350_000),
     slowWay(1.5, 'late-13', 1, 3, 300_000),
     { at: at(1.55), do: 'transferLeader', region: 1, store: 3 },

@@ -9,7 +9,7 @@ import { story } from './story.ts';
 import type { Story } from './story.ts';
 import { BETWEEN_TWO_ACCOUNTS, twoAccounts } from './txn-parts.ts';
 
-/** Readers in a distant zone (docs/protocols/reads.md). A bank that begins at a given moment puts its first transfer exactly there. */
+/** The stories of readers in a distant zone (docs/protocols/reads.md). A bank workload makes its first transfer exactly at its start time. */
 
 const FAR: Partial<ClusterSpec> = {
   distances: [
@@ -18,7 +18,7 @@ const FAR: Partial<ClusterSpec> = {
   ],
 };
 
-/** Long rows, so that the value is most of the bill. */
+/** The size of an account's note. Rows are long, so that values make up most of the traffic bill. */
 const NOTE_BYTES = 16_000;
 
 function bank(changes: Partial<BankWorkload>): BankWorkload {
@@ -53,7 +53,7 @@ function during(
 
 const inOrder = (...commands: ScenarioCommand[]) => commands.sort((a, b) => a.at - b.at);
 
-/** Accounts 0 to 9, opened once. Then the second client moves money between accounts 0 and 1, in Regions 1 and 2. */
+/** A bank that only opens accounts 0 to 9. Then the second client moves money between accounts 0 and 1, in Regions 1 and 2. */
 const OPENED = bank({ endAtUs: 500 * US_PER_MS, noteBytes: NOTE_BYTES });
 const ONE_TRANSFER = twoAccounts({
   id: 'transfer',
@@ -62,7 +62,10 @@ const ONE_TRANSFER = twoAccounts({
   thinkUs: 0,
 });
 
-/** Each of its steps takes 0.4 s in Region 2. It dies with the primary committed, and resolves the other lock when it is back. */
+/**
+ * Returns commands that kill a client in mid-commit. Each step of its transfer takes 0.4 s in Region 2. It dies with the primary committed,
+ * and resolves the other lock when it is back.
+ */
 function diesHalfway(backAt: number): ScenarioCommand[] {
   const link = { from: 'client-2', to: 'store-2' };
   return [
@@ -119,7 +122,7 @@ const threeWays = story({
 const transfers = (id: string, startAtUs: number, endAtUs: number) =>
   twoAccounts({ id, startAtUs, endAtUs, balance: 1_000, thinkUs: 50 * US_PER_MS, asyncCommit: true });
 
-/** A transfer must begin within a short time, whatever pause is drawn. */
+/** A short think time, so that a transfer begins promptly whatever pause is drawn. */
 const AT_ONCE = { thinkUs: 10 * US_PER_MS };
 
 const followerWaits = story({
@@ -131,7 +134,7 @@ const followerWaits = story({
   untilUs: 10 * US_PER_S,
   stopWhenDrained: true,
   cluster: FAR,
-  // A round of the safe ts raises the max ts too, and would do by chance what the reads must.
+  // The safe ts advances rarely here, because each round raises the max ts too, and would do by chance what the reads must do.
   config: { ...WATCHABLE_CONFIG, reads: { ...WATCHABLE_CONFIG.reads, advanceTsIntervalUs: 3 * US_PER_S } },
   workload: [
     transfers('bank', 200 * US_PER_MS, 500 * US_PER_MS),

@@ -20,7 +20,7 @@ import { storeLost } from './store-lost.ts';
 import { storeReplaced } from './store-replaced.ts';
 import type { Story } from './story.ts';
 
-/** Directed schedules about Regions: what PD does with them, and merges that go wrong. */
+/** The scripted stories about Regions: how PD schedules them, and merges that go wrong. */
 export const REGION_STORIES: readonly Story[] = [
   storeLost,
   storeReplaced,

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** The first story for readers who have never heard of a resolved ts. */
+/** The introductory story for readers who have never heard of a resolved ts. */
 export const resolvedTs = story({
   id: 'resolved-ts',
   title: 'What a resolved ts is',
@@ -12,7 +12,7 @@ export const resolvedTs = story({
   cluster: { ...CAPTURED, splitKeys: ['h', 'q'] },
   config: BARE_CONFIG,
   workload: [
-    // Many and slow: while some wait for Region 2, the others write on.
+    // Many slow threads, so that while some wait for Region 2, the others keep writing.
     traffic({ threads: 24, endAtUs: 11 * US_PER_S, thinkUs: 1_200 * US_PER_MS, deletePercent: 0 }),
   ],
   commands: [

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** tikv#12156. */
+/** The story of tikv#12156: a resolved ts must not be sent before the incremental scan is complete. */
 export const rtsBeforeInit = story({
   id: 'rts-before-init',
   title: 'No resolved ts before the scan is complete',

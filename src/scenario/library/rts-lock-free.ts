@@ -6,7 +6,7 @@ import { story } from './story.ts';
 const STALLED_US = 2 * US_PER_S;
 const HEALED_US = 5 * US_PER_S;
 
-/** The store stops applying a Region, and a put of `key` stays in flight there. */
+/** Returns commands that stop a store from applying a Region, so that a put of `key` stays in flight there. */
 function stuckWrite(store: number, region: number, key: string): ScenarioCommand[] {
   const id = `slow-apply-${region}`;
   const where = { process: `store-${store}`, lane: 'apply', region };

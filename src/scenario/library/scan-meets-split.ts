@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** tikv#17248. */
+/** The story of tikv#17248: a Region is split during an incremental scan. */
 export const scanMeetsSplit = story({
   id: 'scan-meets-split',
   title: 'A split in the middle of a scan',
@@ -15,7 +15,8 @@ export const scanMeetsSplit = story({
     changefeeds: [{ id: 'cf-1', atUs: 2 * US_PER_S, startKey: '', endKey: '', spans: 1 }],
   },
   config: { ...BARE_CONFIG, cdc: { ...BARE_CONFIG.cdc, scanBytesPerS: 5_000 } },
-  // Nothing is written at the moment of the split: a write behind it in the log is refused, which ends the subscription too.
+  // Nothing is written at the moment of the split, because a write that follows it in the log is refused, which would also end the
+  // subscription.
   workload: [
     traffic({ id: 'before', endAtUs: 3_400 * US_PER_MS }),
     traffic({ id: 'after', startAtUs: 3_700 * US_PER_MS, endAtUs: 5 * US_PER_S }),

@@ -12,23 +12,23 @@ import { bugsOf } from './known-bugs.ts';
 import { has, hasLike, hasWhole, searchable, wordsOf } from './words.ts';
 import type { Searchable } from './words.ts';
 
-/** The one search for stories, behind the gallery, the palette and `raftide list WORDS`. */
+/** The search for stories that the gallery, the palette and `raftide list WORDS` share. */
 
 export interface Found extends Listing {
   readonly story: ScenarioDoc;
-  /** The keyword, report or rule that matched; null where the story's own text or its topic did. */
+  /** The keyword, bug report or rule that matched; null if the story's own text or its topic did. */
   readonly by: string | null;
-  /** No story has all words, and this one has some of them. */
+  /** True if no story has all words of the query, and this one has some of them. */
   readonly isPartial: boolean;
 }
 
-/** What the reader sees in another language. It is searched as well as the English. */
+/** The stories' texts in another language, which are searched as well as the English. */
 export interface Translation {
   story(id: string, text: string): string;
   rule(rule: RuleSpec): string;
-  /** The names of the story's topic and design. */
+  /** Returns the translated names of the story's topic and design. */
   headings(listing: Listing): readonly string[];
-  /** Other names of a keyword. They count as much as the keyword. */
+  /** Returns the translations of a keyword. They count as much as the keyword. */
   keyword?(keyword: string): readonly string[];
 }
 
@@ -36,33 +36,33 @@ const ENGLISH: Translation = { story: (_, text) => text, rule: ({ words }) => wo
 
 interface Text extends Searchable {
   readonly by: string | null;
-  /** An id or an issue number. Whoever types all of it means this story. */
+  /** True for a story id or an issue number. A query that matches all of it ranks this story first. */
   readonly isName: boolean;
 }
 
 interface Entry extends Listing {
   readonly story: ScenarioDoc;
-  /** From the strongest kind of text to the weakest. */
+  /** The story's searchable texts, grouped from the most to the least important kind. */
   readonly tiers: readonly (readonly Text[])[];
 }
 
 interface Match {
   readonly entry: Entry;
-  /** The lowest is the best. */
+  /** The rank of the match; lower is better. */
   readonly rank: number;
   readonly by: string | null;
 }
 
-/** Nearly every story has these. */
+/** Stop words, which nearly every story contains. */
 const FILLERS = new Set(['a', 'an', 'and', 'by', 'for', 'from', 'in', 'is', 'of', 'on', 'the', 'to', 'with']);
 const ISSUE = /[\w-]+#\d+/g;
 const ISSUE_URL = /^\S*github\.com\/[\w-]+\/([\w-]+)\/(?:issues|pull)\/(\d+)\S*$/;
-/** The parts of an issue number or a rule's id mean nothing apart. */
+/** Matches a query that is one issue number or rule id, which must not be split into words. */
 const ONE_TERM = /^(?:\S+#\d+|r-\S+)$/i;
 
 /**
- * Reads the library once. The search returns every story that has all words, the best first, or else those that have some. Without
- * words it returns the catalogue.
+ * Indexes the library once, and returns a search function. That returns the stories that have all words of a query, best first, or else
+ * those that have some. For an empty query it returns the whole catalogue.
  */
 export function storySearch(translation: Translation = ENGLISH): (query: string) => readonly Found[] {
   const entries = CATALOGUE.flatMap((listing): Entry[] => {
@@ -80,7 +80,7 @@ export function storySearch(translation: Translation = ENGLISH): (query: string)
   };
 }
 
-/** The action that several words spell. Some operations, such as a rolling restart, have an action and no story. */
+/** Returns the action whose id the words of a query spell. Some operations, such as a rolling restart, have an action but no story. */
 export function actionNamedBy(query: string): ActionSpec | undefined {
   const words = wordsOf(query).filter((word) => !FILLERS.has(word));
   return ACTIONS.find(({ id }) => /[A-Z]/.test(id) && id.toLowerCase() === words.join(''));
@@ -130,7 +130,7 @@ function tiersOf(listing: Listing, story: ScenarioDoc, translation: Translation)
   ];
 }
 
-/** Null if a word is missing. */
+/** Matches a story against the words of a query; null if it lacks any of them. */
 function matchOf(entry: Entry, words: readonly string[]): Match | null {
   if (words.length === 0) return { entry, rank: 0, by: null };
   const { tiers } = entry;
@@ -147,13 +147,16 @@ function matchOf(entry: Entry, words: readonly string[]): Match | null {
       const text = texts.find(fit);
       if (text !== undefined) return { entry, rank: tier + step / fits.length, by: text.by };
     }
-  // Words that stand in different texts, or in another form, come after all of those.
+  // Words that occur in different texts, or in another form, rank below every match within one text.
   const places = words.map((word) => tierWith(entry, word));
   if (places.includes(-1)) return null;
   return { entry, rank: places.reduce((sum, tier) => sum + tier, tiers.length), by: null };
 }
 
-/** A word counts for more the fewer stories have it, and the stronger the text that has it. */
+/**
+ * Ranks the stories that have only some of the words. A word counts for more the fewer stories have it, and the more important the text
+ * that has it.
+ */
 function partialMatches(entries: readonly Entry[], words: readonly string[]): readonly Match[] {
   const weights = words
     .filter((word) => !FILLERS.has(word))
@@ -167,7 +170,7 @@ function partialMatches(entries: readonly Entry[], words: readonly string[]): re
     .filter(({ rank }) => rank < 0);
 }
 
-/** The strongest tier that has the word or one like it; -1 if none has. */
+/** Returns the index of the most important tier of texts that has the word or a similar one; -1 if none has. */
 function tierWith({ tiers }: Entry, word: string): number {
   return tiers.findIndex((texts) => texts.some((text) => hasLike(text, word)));
 }

@@ -2,7 +2,7 @@ import { US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story, withProductionKeepalive } from './story.ts';
 
-/** tikv#15567. */
+/** The story of tikv#15567: one silent store must not delay the resolved ts. */
 export const silentStore = story({
   id: 'silent-store',
   title: 'One silent store does not delay the resolved ts',

@@ -2,7 +2,7 @@ import { US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** tikv#10135: the memory quota of event feeds. */
+/** The story of tikv#10135: the memory quota of event feeds. */
 export const slowCapture = story({
   id: 'slow-capture',
   title: 'A frozen capture fills the stores’ quota',
@@ -17,7 +17,7 @@ export const slowCapture = story({
     cdc: { ...BARE_CONFIG.cdc, sinkMemoryQuotaBytes: 6_000, streamWindowBytes: 2_000 },
     net: { ...BARE_CONFIG.net, keepaliveTimeoutUs: 5 * US_PER_S },
   },
-  // In two seconds they write three times the quota.
+  // In the two seconds of the pause, the threads write three times the quota.
   workload: [traffic({ threads: 6, endAtUs: 6 * US_PER_S })],
   commands: [
     { at: 2 * US_PER_S, do: 'pause', process: 'capture-a' },

@@ -1,7 +1,7 @@
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, DRILL_LOAD } from './drill.ts';
 
-/** tikv#17939: a disk that hangs, and what PD does about it. */
+/** The story of tikv#17939: a store's disk hangs, and PD evicts its leaders. */
 export const slowDiskEvicted = drill({
   id: 'slow-disk-evicted',
   title: 'PD evicts leaders from a slow store',

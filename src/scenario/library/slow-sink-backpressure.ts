@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** tiflow#4055: where rows wait when a target is slow, and why none of them may wait for a resolved ts. */
+/** The story of tiflow#4055: where rows queue up when a target is slow, and why none of them may wait for a resolved ts. */
 export const slowSinkBackpressure = story({
   id: 'slow-sink-backpressure',
   title: 'Backpressure from a slow Kafka',

@@ -3,7 +3,7 @@ import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** Thirteen Regions of raw keys, then those of the accounts, where nearly everything is written. */
+/** Split keys for thirteen Regions of raw keys, followed by those of the accounts, which get nearly all writes. */
 const SPLIT_KEYS = [...'cegikmoqsuwy', 't1_r0', 't1_r40', 't1_r80', 't1_r120'];
 
 export const spanHotKey = story({

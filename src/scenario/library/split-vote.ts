@@ -3,7 +3,7 @@ import { slowWay } from './line-faults.ts';
 
 const DELAY_US = 200_000;
 
-/** The Raft paper, section 5.2: why election timeouts are random. The seed makes the first two nearly equal. */
+/** The story of why election timeouts are random (Raft paper, section 5.2). The seed makes the first two timeouts nearly equal. */
 export const splitVote = drill({
   id: 'split-vote',
   title: 'A split vote',

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** tikv#7390. */
+/** The story of tikv#7390: a stale leader must not publish a resolved ts. */
 export const staleLeader = story({
   id: 'stale-leader',
   title: 'A stale leader must not publish a resolved ts',

@@ -3,7 +3,7 @@ import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { A_WRITES, bankInto, TRANSFERS } from './queue-parts.ts';
 import { story } from './story.ts';
 
-/** The second file is written at 5.35 s, and the checkpoint follows it at 5.6 s. */
+/** When the capture is killed: after the second file is written at 5.35 s, and before the checkpoint follows at 5.6 s. */
 const KILLED_US = 5_450 * US_PER_MS;
 
 export const storageSink = story({

@@ -1,7 +1,7 @@
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, DRILL_LOAD } from './drill.ts';
 
-/** A store that does not come back: PD makes up for its replicas elsewhere. */
+/** The story of a store that never comes back, so PD rebuilds its replicas elsewhere. */
 export const storeLost = drill({
   id: 'store-lost',
   title: 'A store is lost and PD repairs the cluster',

@@ -1,6 +1,6 @@
 import { at, drill, DRILL_LOAD } from './drill.ts';
 
-/** Scale out, then in: what an operator does to change a machine. */
+/** The story of replacing a machine: the operator scales out, then in. */
 export const storeReplaced = drill({
   id: 'store-replaced',
   title: 'A store is replaced while clients write',

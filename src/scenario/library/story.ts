@@ -3,23 +3,26 @@ import { DEFAULT_CLUSTER, DEFAULT_CONFIG, DEFAULT_RUN } from '../document/defaul
 import { defaultHandshakes } from '../document/dependent-defaults.ts';
 import type { StoryId } from './catalogue.ts';
 
-/** A scenario whose id the compiler knows: by default, one with a row in the catalogue. */
+/** A scenario whose id is known to the compiler: by default, an id with a row in the catalogue. */
 export type Story<Id extends string = StoryId> = ScenarioDoc & { readonly id: Id };
 
-/** What a story has to say; the rest are the defaults. */
+/** The fields that a story must or may give; the rest get their defaults. */
 export type StoryParts<Id extends string = StoryId> = Partial<Omit<ScenarioDoc, 'v' | 'id' | 'cluster'>> &
   Pick<ScenarioDoc, 'title' | 'shows'> & { readonly id: Id; readonly cluster: Partial<ClusterSpec> };
 
-/** The three default zones, and a distant one for the second cluster. */
+/** The three default zones, and a distant one for the downstream cluster. */
 export const FOUR_ZONES: ClusterSpec['azs'] = [...DEFAULT_CLUSTER.azs, { id: 'dr', name: 'Recovery site' }];
 
-/** For a story whose point needs connections that outlast a pause or a cut: fast timers would break them after 1.3 s and 0.3 s. */
+/**
+ * Restores the production keepalive, for a story that needs connections to outlast a pause or a cut. Fast timers would break them after 1.3
+ * s and 0.3 s.
+ */
 export function withProductionKeepalive(config: ScenarioDoc['config']): ScenarioDoc['config'] {
   const net = { ...config.net, keepaliveTimeoutUs: DEFAULT_CONFIG.net.keepaliveTimeoutUs };
   return { ...config, net: { ...net, ...defaultHandshakes(net) } };
 }
 
-/** A story of the library. An id without a row does not compile. */
+/** Defines a story of the library. An id without a row in the catalogue does not compile. */
 export function story(parts: StoryParts): Story {
   return scenarioOf(parts);
 }

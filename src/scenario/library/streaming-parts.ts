@@ -10,7 +10,7 @@ function view(name: string, sql: string, node = 1): ViewSpec {
   return { name, sql, ...DEFAULT_VIEW, node };
 }
 
-/** Money only moves between the accounts, so `total` is 1000 at every cut. */
+/** The materialized views of the streaming stories. Money only moves between the accounts, so `total` is 1000 in every consistent snapshot. */
 export const VIEWS = {
   accounts: view('accounts', 'SELECT * FROM feed'),
   rich: view('rich', 'SELECT id, balance FROM accounts WHERE balance > 100'),
@@ -21,11 +21,11 @@ export const VIEWS = {
   ),
   total: view('total', 'SELECT sum(money) AS money FROM levels'),
   alike: view('alike', 'SELECT a.id, l.n FROM accounts a JOIN levels l ON a.balance = l.balance', 2),
-  /** A second table of `bank`, connected to nothing. */
+  /** A second table of the database `bank`, which no other view reads. */
   ledger: view('ledger', 'SELECT * FROM feed'),
   auditAccounts: view('audit.accounts', 'SELECT * FROM feed', 3),
   auditRich: view('audit.rich', 'SELECT id, balance FROM accounts WHERE balance > 100', 3),
-  /** It reads a view of another database. */
+  /** A view that reads a view of another database. */
   auditTotal: view('audit.total', 'SELECT sum(money) AS money FROM bank.levels', 3),
 } as const;
 
@@ -42,7 +42,7 @@ export const SLOW_TRANSFERS = {
   sumPercent: 0,
 };
 
-/** The smallest TiKV that feeds these clusters: one store, one capture, a topic of two partitions. */
+/** Builds a streaming story on the smallest TiKV that can feed it: one store, one capture, and a topic of two partitions. */
 export function streamingStory<Id extends string>(
   streaming: readonly StreamingSpec[],
   { cluster, ...parts }: Omit<StoryParts<Id>, 'cluster'> & Partial<Pick<StoryParts, 'cluster'>>,

@@ -9,7 +9,7 @@ import type { Story } from './story.ts';
 const { accounts, levels, rich, total, alike, ledger, auditAccounts, auditRich, auditTotal } = VIEWS;
 
 const SLOW_US = 150 * US_PER_MS;
-/** A restart lasts long enough to be seen. */
+/** Slow storage, so that a restart of views lasts long enough to be seen. */
 const SLOW_STORAGE = { storeUs: 200 * US_PER_MS, commitUs: 100 * US_PER_MS };
 const SUM = 'SELECT sum(balance) FROM accounts';
 const JOINED = 'SELECT sum(a.balance) FROM accounts a JOIN levels l ON a.balance = l.balance';
@@ -24,7 +24,7 @@ function sideBySide(views: readonly ViewSpec[], changes: Partial<StreamingSpec> 
   ];
 }
 
-/** Meta is far from its compute nodes, so that each round trip can be seen. */
+/** Returns commands that slow the links from the meta node to its compute nodes, so that each round trip can be seen. */
 function farFromMeta(id: string): ScenarioCommand[] {
   return [1, 2].map((node) => ({
     at: seconds(2.5),

@@ -25,7 +25,7 @@ export const stuckLock = story({
       threads: 4,
       accounts: 8,
       startAtUs: 300 * US_PER_MS,
-      // The dead client has nothing left to do when it is back, so it never meets its own locks.
+      // The workload ends before the dead client is back, so that client never runs into its own locks.
       endAtUs: 2_200 * US_PER_MS,
       sumPercent: 0,
     },

@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** tikv#19768, open. */
+/** The story of tikv#19768, which is still open: writes commit, but the resolved ts is stuck. */
 export const stuckQuorum = story({
   id: 'stuck-quorum',
   title: 'Writes commit, but the resolved ts is stuck',

@@ -3,7 +3,7 @@ import type { ChangefeedSpec, ScenarioDoc } from '../document/document.ts';
 import { rowOf, type SubjectId } from './catalogue.ts';
 import { writesRows } from '../workloads/traits.ts';
 
-/** What the library says of its story, or else what its contents suggest. */
+/** Returns a scenario's subject, which chooses its picture: the one that the catalogue declares, or else a guess from its contents. */
 export function subjectIdOf(scenario: ScenarioDoc): SubjectId {
   return declaredSubjectOf(scenario) ?? guessed(scenario);
 }
@@ -12,7 +12,7 @@ export function declaredSubjectOf({ id, basedOn = id }: ScenarioDoc): SubjectId 
   return rowOf(basedOn)?.subject;
 }
 
-/** An edited story keeps its subject, unless the edit removes what that draws, or gives a plain cluster a picture. */
+/** Keeps an edited story's subject, unless the edit removes what the subject's picture draws, or gives a plain cluster a picture. */
 export function withSubjectKept(before: ScenarioDoc, after: ScenarioDoc): ScenarioDoc {
   const is = subjectIdOf(before);
   const isKept =
@@ -36,7 +36,7 @@ function hasTarget({ sink = '' }: ChangefeedSpec): boolean {
 function guessed(scenario: ScenarioDoc): SubjectId {
   const { workload, cluster, config } = scenario;
   if (cluster.streaming !== undefined) return 'views';
-  // A hunt draws the mode by chance, so there it says nothing about the run.
+  // A hunt's scenario has a random replication mode, which says nothing about what the run is for.
   if (config.replication.mode !== 'leader' && !scenario.id.startsWith('drawn-')) return 'relay';
   if (isAboutCaptures(scenario)) return 'spans';
   if (cluster.tables !== undefined && cluster.changefeeds.length > 0) return 'gate';
@@ -44,7 +44,7 @@ function guessed(scenario: ScenarioDoc): SubjectId {
   return workload.length > 0 && workload.every(({ kind }) => kind === 'bank') ? 'accounts' : 'cluster';
 }
 
-/** Its script adds captures or moves spans, or it has three captures or more, and no schema changes. */
+/** True if the scenario adds captures, moves spans or has at least three captures, and has no schema changes. */
 function isAboutCaptures({ id, cluster, commands }: ScenarioDoc): boolean {
   const has = (...kinds: ActionKind[]) => commands.some((command) => kinds.includes(command.do));
   if (id.startsWith('drawn-') || cluster.changefeeds.length === 0 || has('ddl')) return false;

@@ -3,7 +3,10 @@ import type { ClusterSpec, ScenarioCommand, WorkloadSpec } from '../document/doc
 import { DEFAULT_JOURNAL } from '../workloads/journal.ts';
 import { bankInto, TRANSFERS } from './queue-parts.ts';
 
-/** The accounts, the journal and the job table, each in a Region of its own, and a changefeed of all tables. */
+/**
+ * Returns a cluster with the accounts, the journal and the DDL job table each in its own Region, and a changefeed of all tables into
+ * `sink`.
+ */
 export function tablesInto(sink: string, journalRows = 0): Partial<ClusterSpec> {
   return {
     ...bankInto(sink),
@@ -13,7 +16,7 @@ export function tablesInto(sink: string, journalRows = 0): Partial<ClusterSpec> 
   };
 }
 
-/** Transfers between accounts, and inserts, updates and deletes in the journal. */
+/** Returns two workloads: transfers between accounts, and inserts, updates and deletes in the journal. */
 export function bankAndJournal(endAtS: number, thinkMs = 80): readonly WorkloadSpec[] {
   const endAtUs = endAtS * US_PER_S;
   return [
@@ -23,8 +26,8 @@ export function bankAndJournal(endAtS: number, thinkMs = 80): readonly WorkloadS
 }
 
 /**
- * capture-a becomes the owner and writes no rows, so what happens to its links concerns schema changes alone. capture-b registers first,
- * and so gets each new table too.
+ * Commands that make capture-a an owner that writes no rows, so that faults on its links affect only schema changes. capture-b registers
+ * first, and so also gets each new table.
  */
 export const OWNER_APART: readonly ScenarioCommand[] = [
   { at: 0, do: 'kill', process: 'capture-a' },
@@ -35,7 +38,7 @@ export const OWNER_APART: readonly ScenarioCommand[] = [
   ),
 ];
 
-/** The beginning of a schema change at so many milliseconds. */
+/** Returns the first fields of a `ddl` command at `ms` milliseconds. */
 export function ddlAt(ms: number) {
   return { at: ms * US_PER_MS, do: 'ddl' } as const;
 }

@@ -12,7 +12,7 @@ export const threeStreams = story({
   seed: 5,
   untilUs: 12 * US_PER_S,
   stopWhenDrained: true,
-  // Its path switches a rule off, and the first violation tears nothing yet.
+  // The story goes on after a violation, because its lesson switches a rule off, and the first violation tears no transaction yet.
   stopOnViolation: false,
   rate: 0.2,
   cluster: {

@@ -6,20 +6,21 @@ import type { Story, StoryParts } from './story.ts';
 import { story } from './story.ts';
 
 /**
- * What the stories of timestamps share: three stores, Region 1 up to `m` led by store 1 and Region 2 from there on led
- * by store 2. Store 2's line to PD is cut early, so that the timestamps it has cached (or, in generation `hlc`, its
- * clock) are older than those of store 1 when leadership comes to it.
+ * The parts that the timestamp stories share: three stores, Region 1 up to `m` led by store 1, and Region 2 from there on led by store 2.
+ * Store 2's link to PD is cut early, so that its cached timestamps (or, in generation `hlc`, its clock) are older than store 1's when it
+ * becomes leader.
  */
+
 export const ms = (count: number): number => count * US_PER_MS;
 
-/** Stores cache for one second ahead, so that one may well be a second behind another. */
+/** The settings of the timestamp stories. Stores cache timestamps for one second ahead, so one store can be a second behind another. */
 export const CONFIG: SystemConfig = {
   ...WATCHABLE_CONFIG,
   causalTs: { ...WATCHABLE_CONFIG.causalTs, allocAheadUs: 1 * US_PER_S },
   ticdc: { ...WATCHABLE_CONFIG.ticdc, safeIntervalUs: 1 * US_PER_S },
 };
 
-/** The same with the clocks of the first generation. */
+/** The settings of the timestamp stories with hybrid logical clocks, the first design. */
 export const HLC_CONFIG: SystemConfig = {
   ...CONFIG,
   causalTs: { ...CONFIG.causalTs, generation: 'hlc' },
@@ -40,13 +41,13 @@ export function healLine(store: number, at: number): ScenarioCommand {
   return { at, do: 'heal', id: `line-${store}` };
 }
 
-/** What PD tells the store comes late: so does its clock in generation `hlc`. */
+/** Returns a command that delays PD's messages to a store. In generation `hlc`, that makes the store's clock lag too. */
 export function lagging(store: number, at = ms(500)): ScenarioCommand {
   const params = { from: 'pd-1', to: `store-${store}`, ways: 'one', addUs: ms(1_500) };
   return { at, do: 'fault', id: `late-${store}`, fault: 'slow-link', with: params };
 }
 
-/** For stories of timestamps alone: nobody captures. */
+/** Builds a story about timestamps alone, by default without a capture. */
 export function timestampStory(
   parts: Pick<StoryParts, 'id' | 'title' | 'shows'> & Partial<StoryParts>,
 ): Story {
@@ -60,7 +61,7 @@ export function timestampStory(
   });
 }
 
-/** Told wherever store 2 has grown old timestamps before the first write. */
+/** The captions of every story in which store 2's cached timestamps go stale before the first write. */
 export const OLDER_CACHE_BEATS: readonly Beat[] = [
   {
     id: 'beat-1',
@@ -76,8 +77,8 @@ export const OLDER_CACHE_BEATS: readonly Beat[] = [
 ];
 
 /**
- * Store 1 writes a with timestamps that are newer than those store 2 has cached, and then store 2 gets a's key: `then` says
- * how, and what is written next.
+ * Builds a story in which store 1 writes the key `a` with timestamps newer than those that store 2 has cached, and then store 2 takes that
+ * key over. `then` says how, and what is written next.
  */
 export function olderCacheStory(
   parts: Pick<StoryParts, 'id' | 'title' | 'shows'> &

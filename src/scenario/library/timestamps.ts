@@ -19,7 +19,7 @@ import { pdLateSave } from './pd-late-save.ts';
 import { pdLeaderPaused } from './pd-leader-paused.ts';
 import type { Story } from './story.ts';
 
-/** The stories of timestamps. */
+/** The library's stories about timestamps. */
 export const TIMESTAMP_STORIES: readonly Story[] = [
   h1TransferWithoutFlush,
   h2FlushTooLate,

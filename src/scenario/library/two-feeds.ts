@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story } from './story.ts';
 
-/** tikv#12262. */
+/** The story of tikv#12262: two changefeeds subscribe to one Region, and one of them stops. */
 export const twoChangefeeds = story({
   id: 'two-feeds',
   title: 'Two changefeeds on one Region',

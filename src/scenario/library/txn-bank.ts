@@ -4,7 +4,7 @@ import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
-/** Money moves between records of one table while its Regions split and change leaders. */
+/** The story in which money moves between records of one table while its Regions split and change leaders. */
 export const txnBank = story({
   id: 'txn-bank',
   title: 'Percolator transactions: a bank',

@@ -4,7 +4,7 @@ import { DEFAULT_BANK } from '../workloads/bank.ts';
 import { FOUR_ZONES, story } from './story.ts';
 import { RECOVERY_SITE } from './txn-parts.ts';
 
-/** A client dies between its locks and its commit. */
+/** The story of a client that dies after locking its keys, but before it commits. */
 export const txnLockHoldsResolvedTs = story({
   id: 'txn-lock-holds-resolved-ts',
   title: 'A dead client’s lock holds the resolved ts',
@@ -15,7 +15,7 @@ export const txnLockHoldsResolvedTs = story({
   untilUs: 25 * US_PER_S,
   stopWhenDrained: true,
   cluster: { ...RECOVERY_SITE, azs: FOUR_ZONES, splitKeys: ['t1_r4'] },
-  // Captures that look after old locks themselves have a story of their own, stuck-lock.
+  // The rule by which captures resolve old locks is off here. It has its own story, `stuck-lock`.
   rules: { off: ['R-RESOLVE-STUCK-LOCKS'] },
   config: WATCHABLE_CONFIG,
   workload: [

@@ -2,19 +2,19 @@ import { US_PER_MS } from '../../model/time.ts';
 import type { ClusterSpec, ScenarioCommand, ScenarioDoc } from '../document/document.ts';
 import { DEFAULT_BANK } from '../workloads/bank.ts';
 
-/** One capture that carries everything to one store. */
+/** One capture, with a changefeed of all keys into a downstream cluster of one store. */
 export const RECOVERY_SITE: Pick<ClusterSpec, 'captures' | 'recovery' | 'changefeeds'> = {
   captures: [{ az: 'az-2' }],
   recovery: { stores: 1, replicas: 1, az: 'dr' },
   changefeeds: [{ id: 'cf-1', atUs: 0, startKey: '', endKey: '', spans: 1 }],
 };
 
-/** Between the records of account 0 and account 1: Region 1 has the first, Region 2 the second. */
+/** The split key between account 0, which is in Region 1, and account 1, which is in Region 2. */
 export const BETWEEN_TWO_ACCOUNTS = ['t1_r1'];
 
 type Bank = Extract<ScenarioDoc['workload'][number], { kind: 'bank' }>;
 
-/** One transfer after the other between account 0 and account 1. */
+/** Returns a bank workload that makes one transfer after another between account 0 and account 1. */
 export function twoAccounts(changes: Pick<Bank, 'endAtUs'> & Partial<Bank>): Bank {
   return {
     ...DEFAULT_BANK,
@@ -28,7 +28,10 @@ export function twoAccounts(changes: Pick<Bank, 'endAtUs'> & Partial<Bank>): Ban
   };
 }
 
-/** Whatever the first client sends to Region 1 takes longer: each phase of its transactions has a place that is known. */
+/**
+ * Returns a command that delays everything that the first client sends to Region 1, so that each phase of its transactions happens at a
+ * known time.
+ */
 export function slowToAccount0(addUs: number): ScenarioCommand {
   return {
     at: 0,

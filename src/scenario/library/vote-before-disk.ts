@@ -1,6 +1,6 @@
 import { at, drill } from './drill.ts';
 
-/** Raft paper, figure 2: term and vote are persistent state. */
+/** The story of why term and vote are persistent state (Raft paper, figure 2). */
 export const voteBeforeDisk = drill({
   id: 'vote-before-disk',
   title: 'A vote must be persisted before it is sent',

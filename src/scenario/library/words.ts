@@ -1,23 +1,23 @@
-/** How typed words are found in a text: whatever the case, and whether a term is written `ReadIndex`, `read-index` or `read index`. */
+/** Matches search words against a text, ignoring case and whether a term is written `ReadIndex`, `read-index` or `read index`. */
 
 export interface Searchable {
   /** The text in lower case, without spaces and punctuation. */
   readonly letters: string;
-  /** Where a word begins in `letters`, and where the last one ends. */
+  /** The positions in `letters` at which a word begins, and the one at which the last word ends. */
   readonly edges: ReadonlySet<number>;
 }
 
 const NO_LETTER = /[^\p{L}\p{N}]+/u;
-/** Chinese has no spaces, so a word may begin at each character. */
+/** Matches word boundaries without a separator: in camel case, and at each Chinese character, since Chinese has no spaces. */
 const INNER_EDGE = /(?<=\p{Ll})(?=\p{Lu})|(?=\p{Script=Han})|(?<=\p{Script=Han})/u;
-/** A shorter word must not run on into the next one, or "API" would find "a pipeline". */
+/** The length from which a query word may match across a word boundary. If shorter ones could, "API" would find "a pipeline". */
 const RUNS_ON_FROM = 6;
 
-/** "Splitting" loses its doubled letter too. */
+/** Matches the suffix that stemming removes, including a doubled letter as in "splitting". */
 const ENDING = /(?:(?<=([bdgmnpt]))\1)?(?:ing|ed|ions?|e?s|al|ment|cy|ure)$/;
 const SHORTEST_STEM = 4;
 
-/** What other systems and manuals call the same thing. */
+/** Groups of words that other systems and manuals use for the same thing. */
 const SYNONYMS: readonly (readonly string[])[] = [
   ['node', 'store', 'server', 'machine', 'instance'],
   ['zone', 'az', 'datacenter', 'datacentre', 'dc'],
@@ -40,7 +40,7 @@ export function searchable(text: string): Searchable {
   return { letters, edges };
 }
 
-/** The words of a query. Chinese stays together, but apart from Latin letters beside it. */
+/** Splits a query into words. A run of Chinese characters is one word, separate from adjacent Latin letters. */
 export function wordsOf(query: string): readonly string[] {
   return query.toLowerCase().match(/\p{Script=Han}+|(?:(?!\p{Script=Han})[\p{L}\p{N}])+/gu) ?? [];
 }
@@ -49,7 +49,10 @@ export function hasWhole(text: Searchable, word: string): boolean {
   return startsOf(text, word).some((start) => text.edges.has(start + word.length));
 }
 
-/** The word must begin a word of the text, or "DR" would find every "address". A plural also finds its singular. */
+/**
+ * True if the text has a word that begins with `word`; matching inside words would let "DR" find every "address". A plural also finds its
+ * singular.
+ */
 export function has(text: Searchable, word: string): boolean {
   const isPlural = word.length > 3 && word.endsWith('s');
   return (
@@ -59,7 +62,7 @@ export function has(text: Searchable, word: string): boolean {
   );
 }
 
-/** The word, another form of it, or a word that means the same. */
+/** True if the text has the word, another form of it, or a synonym. */
 export function hasLike(text: Searchable, word: string): boolean {
   const stem = word.replace(ENDING, '');
   return (

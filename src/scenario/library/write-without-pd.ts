@@ -2,7 +2,7 @@ import { US_PER_S } from '../../model/time.ts';
 import { WATCHABLE_CONFIG } from '../document/defaults.ts';
 import { at, drill, DRILL_LOAD } from './drill.ts';
 
-/** tikv#12970. */
+/** The story of tikv#12970: writes must survive a short PD outage. */
 export const writeWithoutPd = drill({
   id: 'write-without-pd',
   title: 'Writes survive a short PD outage',

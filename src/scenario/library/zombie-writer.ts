@@ -2,7 +2,7 @@ import { US_PER_MS, US_PER_S } from '../../model/time.ts';
 import { BARE_CONFIG, CAPTURED, traffic } from './captured.ts';
 import { story, withProductionKeepalive } from './story.ts';
 
-/** tiflow#9440. */
+/** The story of tiflow#9440: a capture keeps writing after its lease has expired. */
 export const zombieWriter = story({
   id: 'zombie-writer',
   title: 'Fencing a zombie capture',
@@ -13,7 +13,8 @@ export const zombieWriter = story({
     'leaseWait for the other remedy.',
   seed: 14,
   cluster: { ...CAPTURED, captures: [{ az: 'az-1' }, { az: 'az-2' }] },
-  // Many rows are sorted at once, and leave in many batches: when the capture stops, most of them are in its hands.
+  // Resolved timestamps are rare, so many rows are sorted at once and leave in many batches. When the capture pauses, it still holds most
+  // of them.
   config: withProductionKeepalive({
     ...BARE_CONFIG,
     cdc: { ...BARE_CONFIG.cdc, minTsIntervalUs: 800 * US_PER_MS },

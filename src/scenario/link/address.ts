@@ -22,7 +22,7 @@ import type { RunPrint } from './run-print.ts';
 import { NO_ORIGIN, NO_VIEWPOINT } from './viewpoint.ts';
 import type { Viewpoint } from './viewpoint.ts';
 
-/** The one reader and the one writer of addresses, for the page and the command line (docs/reference/links.md). */
+/** The only parser and writer of Raftide's URLs, for the page and the command line (docs/reference/links.md). */
 
 export type Address =
   | RunAddress
@@ -30,7 +30,7 @@ export type Address =
   | ({ readonly kind: 'path'; readonly viewpoint: Viewpoint; readonly isQuestion?: true } & PathPlace)
   | { readonly kind: 'explain'; readonly viewpoint: Viewpoint }
   | { readonly kind: 'layouts'; readonly request: LayoutsRequest }
-  /** Without a rule, it hunts in random scenarios. */
+  /** A hunt for a violation. Without a rule, it searches random scenarios. */
   | { readonly kind: 'hunt'; readonly rule: string | null };
 
 interface RunAddress {
@@ -40,7 +40,7 @@ interface RunAddress {
   readonly print: RunPrint | null;
 }
 
-/** An address as it was read. */
+/** A parsed URL, with its origin and what was ignored or dropped. */
 export interface Link extends Pick<DecodedLink, 'origin' | 'ignored' | 'droppedSecrets'> {
   readonly address: Address;
 }
@@ -53,7 +53,7 @@ export function runAddress(
   return { kind: 'run', scenario, viewpoint, print };
 }
 
-/** The part of an address from `#` on, which names this release. Fails rather than make a link that would not open. */
+/** Returns the URL of an address from `#` on, which names this release. Fails rather than make a link that would not open. */
 export async function writeAddress(
   address: Address,
   options: Omit<LinkOptions, 'release'> = {},
@@ -82,13 +82,13 @@ function pathOf(address: Exclude<Address, RunAddress>): string {
   return address.kind === 'home' ? '' : address.kind;
 }
 
-/** Reads a whole address or the part from `#` on. Every failure is one line that says what is wrong. */
+/** Parses a whole URL or its part from `#` on. Every error is one line that says what is wrong. */
 export async function readAddress(text: string): Promise<Result<Link>> {
   const route = readRoute(text);
   if (!route.ok) return route;
   const link = await readLink(route.value);
   const release = releaseIn(route.value.params) ?? RELEASE;
-  // A later release may have a story or a field that this one lacks.
+  // The error names the link's release, since a later one may have a story or a field that this one lacks.
   return link.ok || release === RELEASE
     ? link
     : fail(`${link.error}; it was made with Raftide ${release}, and this is ${RELEASE}`);
@@ -127,7 +127,7 @@ async function readScreen({ kind, path, params }: Route): Promise<Result<Address
   return request.ok ? ok({ kind, request: request.value }) : request;
 }
 
-/** A former chapter's link opens the stop or question that took its place. */
+/** Resolves a link to a chapter of the former course to the stop or question that replaced it. */
 function readChapter(path: string, params: Route['params']): Result<Address> {
   const chapter = FORMER_CHAPTERS[Number(path) - 1];
   if (chapter === undefined)
@@ -140,7 +140,7 @@ function readChapter(path: string, params: Route['params']): Result<Address> {
   return readStep(`${design}/${step}`, [['stop', String(stop)]]);
 }
 
-/** A built-in lesson's run is fixed, so its link only says how that is shown. */
+/** The URL parameters that a built-in lesson accepts. Its run is fixed, so its link only says how that is shown. */
 const LESSON_PARAMS = new Set(['t', 'sel', 'look', 'tool', 'stop', 'break', ...CHOICE_PARAMS]);
 
 function readLessonParams(params: Route['params']) {

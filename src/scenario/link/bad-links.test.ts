@@ -26,7 +26,7 @@ test(
       if (index % 100 === 0) most = Math.max(most, held() - before);
     }
     expect(most).toBeLessThan(HELD_BYTES_MAX);
-    // Each kind does damage; some of it only to what a link can do without.
+    // Every kind of corruption gets some link refused, though at times it hits only a part that a link can do without.
     expect([...refused.keys()]).toHaveLength(new Set(links.map(({ kind }) => kind)).size);
   },
 );

@@ -1,12 +1,12 @@
-/** Base64 with the alphabet of addresses (RFC 4648 §5), without padding. */
+/** The URL-safe Base64 alphabet (RFC 4648 §5). Links use it without padding. */
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 
-/** A number from 0 to 63 as one character. */
+/** Returns the Base64 character for a number from 0 to 63. */
 export function digitChar(digit: number): string {
   return ALPHABET.charAt(digit);
 }
 
-/** −1 for any other text than one character of the alphabet. */
+/** Returns the value of one Base64 character; −1 for any other text. */
 export function digitOf(char: string): number {
   return char.length === 1 ? ALPHABET.indexOf(char) : -1;
 }
@@ -21,7 +21,7 @@ export function encodeBase64Url(bytes: Uint8Array): string {
   return out;
 }
 
-/** Null when the text is not what {@link encodeBase64Url} writes. */
+/** Decodes URL-safe Base64; null if {@link encodeBase64Url} could not have written the text. */
 export function decodeBase64Url(text: string): Uint8Array<ArrayBuffer> | null {
   const tail = text.length % 4;
   if (tail === 1) return null;

@@ -8,48 +8,48 @@ import { LIMITS } from '../document/limits.ts';
 import { STAGE_VIEWS, type StageView } from '../library/staging.ts';
 
 /**
- * What a visitor has chosen to see of a run. Links, the history, lessons and every rebuild keep all of these, and another story starts
- * without them. A choice may name something that the run lacks, so whoever draws it falls back to the default.
+ * A visitor's display choices for a run. Links, the history, lessons and every rebuild keep them all, and another story starts without
+ * them. A choice may name something that the run lacks, so the code that draws it falls back to the default.
  */
 export interface Choices {
-  /** Where the stage's switch stands. A story or a lesson may have a default of its own. */
+  /** The view that the stage shows. A story or a lesson may have its own default. */
   readonly stageView: StageView;
-  /** The changefeed that the stage shows; null: the first. */
+  /** The changefeed that the stage shows; null for the first. */
   readonly changefeed: string | null;
   /** The Region whose log the visitor has opened. */
   readonly pinnedLog: RegionId | null;
-  /** The reader whose zone the tide shows; null: the first that reads the past. */
+  /** The reader whose zone the resolved-ts view (tide) shows; null for the first reader that makes stale reads. */
   readonly reader: string | null;
-  /** The zone whose stores are listed, where there are too many to list all. */
+  /** The zone whose stores are listed, if there are too many stores to list all. */
   readonly openZone: string | null;
   /** The curves that were added to the chart. */
   readonly seriesOn: readonly LineId[];
   readonly showsWholeRun: boolean;
-  /** Messages shows all of them, although the last action has a flow. */
+  /** True if the Messages tool shows all messages, although the last action has its own sequence diagram. */
   readonly showsAllMessages: boolean;
-  /** The range that is selected in the chart. Its table, the log and Compare are about it. */
+  /** The time range that is selected in the chart. The range table, the log and Compare refer to it. */
   readonly range: TimeRange | null;
-  /** The range that fills the chart. */
+  /** The time range to which the chart is zoomed. */
   readonly zoom: TimeRange | null;
 }
 
-/** Some choices, as a link or a lesson has them. The others keep their defaults. */
+/** The display choices that a link or a lesson sets. The others keep their defaults. */
 export type Chosen = { readonly [K in keyof Choices]?: NonNullable<Choices[K]> };
 
 interface Choice<T> {
   readonly usual: T;
-  /** Its name in a link. */
+  /** The name of the choice's parameter in a link. */
   readonly param: string;
-  /** Default: `String`. */
+  /** Formats the choice's value for a link; `String` by default. */
   write?(value: NonNullable<T>): string;
-  /** Undefined for a malformed value. */
+  /** Parses the choice's value from a link; undefined if it is malformed. */
   readonly read: (text: string) => T | undefined;
 }
 
 const NAME = /^[\w@./-]{1,128}$/;
 const readName = (text: string) => (NAME.test(text) ? text : undefined);
 
-/** `3.8s-5.5s`. */
+/** How a time range is written in a link, such as `3.8s-5.5s`. */
 const RANGE = {
   usual: null,
   write: ({ from, to }: TimeRange) => `${formatSeconds(from)}-${formatSeconds(to)}`,
@@ -94,7 +94,10 @@ const pick = (keys: readonly (keyof Choices)[], valueOf: (key: keyof Choices) =>
 
 export const NO_CHOICES = pick(CHOICE_KEYS, (key) => CHOICES[key].usual) as Choices;
 
-/** The choices of a viewpoint or of the page's state, without the defaults. Unless `usualView` is given, every view counts as chosen. */
+/**
+ * Returns the choices of a viewpoint or of the page's state that differ from the defaults. Unless `usualView` is given, every stage view
+ * counts as chosen.
+ */
 export function chosenIn(source: Partial<Choices>, usualView?: StageView): Chosen {
   const usual = { ...NO_CHOICES, stageView: usualView };
   return pick(
@@ -103,7 +106,7 @@ export function chosenIn(source: Partial<Choices>, usualView?: StageView): Chose
   );
 }
 
-/** Null if the parameter is no choice, or its value is malformed. */
+/** Parses one link parameter as a choice; null if it is not one, or its value is malformed. */
 export function readChoice(param: string, text: string): Chosen | null {
   const key = CHOICE_KEYS.find((each) => CHOICES[each].param === param);
   const value = key && CHOICES[key].read(text);

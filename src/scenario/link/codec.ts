@@ -29,21 +29,21 @@ import { DOCUMENT_VERSION } from '../document/upgrades.ts';
 import { GUARDED_RULES } from '../rules/index.ts';
 
 /**
- * The links of runs. A run and the viewpoint on it are kept apart:
+ * The decoded link of a run. A link keeps the run and the viewpoint on it apart:
  *
- *     #/first-light?seed=7&t=12.5s&sel=region:3&fp=…   a story of the library, as it is
- *     #/run/v1.<payload>?t=12.5s&sel=region:3          anything else
+ *    #/first-light?seed=7&t=12.5s&sel=region:3&fp=…   a story of the library, as it is
+ *    #/run/v1.<payload>?t=12.5s&sel=region:3          anything else
  *
- * The payload is base64url(deflate-raw(json)). The JSON is the sparse document with a checksum in front of it, ASCII only.
- * Captions of a library story are not carried: `"words": "library"` says to take them from there. `fp` is the print of the run
- * that the sender saw (`run-print.ts`); the payload always has the field, so one without it is older than prints.
+ * The payload is base64url(deflate-raw(json)). The JSON is the sparse document with a checksum in front of it, ASCII only. Captions of a
+ * library story are not carried: `"words": "library"` says to take them from there. `fp` is the short fingerprint of the run that the
+ * sender saw (`run-print.ts`). Every payload has that field, so one without it predates it.
  */
 export interface DecodedLink {
   readonly doc: ScenarioDoc;
   readonly view: Viewpoint;
-  /** The scenario is the library's own story, with this seed. */
+  /** True if the scenario is an unchanged library story, apart from its seed. */
   readonly unmodified: boolean;
-  /** Parts that this Raftide does not know, or that are spoilt, and that it left out. */
+  /** The link's parameters that were ignored, because they are unknown to this version or malformed. */
   readonly ignored: readonly string[];
   readonly origin: LinkOrigin;
   /** The fields from which a password, key or token was removed; absent when there were none. */
@@ -51,25 +51,25 @@ export interface DecodedLink {
 }
 
 export interface LinkOptions {
-  /** Names this release. Such a link lists all of its sender's clicks, so without `clicks` there are none. */
+  /** True to name this release in the link. Such a link lists all of its sender's clicks, so without `clicks` there are none. */
   readonly release?: boolean;
-  /** A document's payload carries `clicks` and `r`. Scripts match the output of `raftide url`, which has never ended with them. */
+  /** True to put `clicks` and `r` inside a document's payload. Scripts match the output of `raftide url`, which has never ended with them. */
   readonly packsOrigin?: boolean;
 }
 
 const SUM_HEAD = '{"sum":"';
 const SUM_DIGITS = 8;
-/** Stands in for an `fp` that is not text. It is too short to be read as a run's print. */
+/** Placeholder for an `fp` that is not text. It is too short to parse as a `RunPrint`. */
 const INVALID_PRINT = '?';
 
-/** The part of an address from `#` on, without any secret. Fails when the run does not fit into a link. */
+/** Returns the link of a run from `#` on, without any secret. Fails if the run does not fit into a link. */
 export async function encodeLink(
   scenario: ScenarioDoc,
   viewpoint: Viewpoint = NO_VIEWPOINT,
   print: RunPrint | null = null,
   { release = false, packsOrigin = false }: LinkOptions = {},
 ): Promise<Result<string>> {
-  // It comes last, so that a link that is cut short does not claim to list all clicks.
+  // The release parameter comes last, so that a truncated link does not claim to list all clicks.
   const named = release ? [`r=${RELEASE}`] : [];
   const story = libraryDoc(scenario.id);
   const fp = print === null || print.steps === 0 ? '' : formatPrint(print, seededId(scenario));
@@ -104,7 +104,7 @@ async function encodePayload(
   return packed.ok ? ok(encodeBase64Url(packed.value)) : packed;
 }
 
-/** Reads the link of a run: a whole address or the part from `#` on. Every failure is one line that says what is wrong. */
+/** Parses the link of a run: a whole URL or its part from `#` on. Every error is one line that says what is wrong. */
 export async function decodeLink(address: string): Promise<Result<DecodedLink>> {
   const route = readRoute(address);
   if (!route.ok) return route;
@@ -131,7 +131,7 @@ export async function decodeRoute({ path, params: outside }: Route): Promise<Res
   const params = readParams(given);
   if (!params.ok) return params;
   const doc = { ...run.value.scenario, seed: params.value.seed ?? run.value.scenario.seed };
-  // A payload's print says nothing about another seed.
+  // The fingerprint in a payload is ignored if the link overrides the seed.
   const packedFp = doc.seed === run.value.scenario.seed ? run.value.fp : '';
   const { origin, ignored } = originOf(isStory ? params.value.fp : packedFp, doc, params.value.ignored);
   const { value: view, dropped } = dropSecrets(params.value.viewpoint);
@@ -149,12 +149,12 @@ export async function decodeRoute({ path, params: outside }: Route): Promise<Res
   );
 }
 
-/** What the path of a link holds. */
+/** The run that a link's path encodes. */
 interface LinkedRun {
   readonly scenario: ScenarioDoc;
   readonly fp: string | null;
   readonly params: readonly Param[];
-  /** The fields that had a secret. */
+  /** The fields from which a secret was removed. */
   readonly dropped: readonly string[];
 }
 
@@ -169,7 +169,7 @@ function secretsField(dropped: readonly string[]): Pick<DecodedLink, 'droppedSec
   return dropped.length === 0 ? {} : { droppedSecrets: dropped };
 }
 
-/** Reads the link’s print `fp`. It is null in the link of an edited run that was made before links had prints. */
+/** Derives a link's origin from its fingerprint `fp`, which is null for an edited run's link from before links had fingerprints. */
 function originOf(
   fp: string | null,
   scenario: ScenarioDoc,
@@ -225,7 +225,7 @@ async function decodeRun(text: string): Promise<Result<LinkedRun>> {
   });
 }
 
-/** Checks the sum and takes the JSON apart. */
+/** Verifies a payload's checksum, and extracts the fields of its JSON. */
 function openEnvelope(
   text: string,
 ): Result<{ scenario: unknown; words: unknown } & Pick<LinkedRun, 'fp' | 'params'>> {
@@ -258,7 +258,7 @@ function printText(fp: unknown): string {
 interface Params {
   readonly seed: number | null;
   readonly viewpoint: Viewpoint;
-  /** '' without one. */
+  /** The link's short fingerprint of the run; '' if it has none. */
   readonly fp: string;
   readonly ignored: readonly string[];
 }
@@ -298,7 +298,7 @@ export function readParams(params: readonly Param[]): Result<Params> {
   return ok({ seed, viewpoint: { at, selection, ...rest }, fp, ignored });
 }
 
-/** A parameter that only says how the run is shown. Null if it is unknown, or has a value from a later version. */
+/** Parses a parameter that only says how the run is shown. Null if it is unknown, or has a value from a later version. */
 function readShown(name: string, value: string): Partial<Viewpoint> | null {
   if (name === 'look' && isLook(value)) return { look: value };
   if (name === 'tool' && isTool(value)) return { tool: value };
@@ -329,8 +329,8 @@ export function viewpointParams(viewpoint: Viewpoint): string[] {
 }
 
 /**
- * Checks the fields of a viewpoint from an untrusted caller. Each must come back from its parameter as it was given, so the reader of
- * links is the only judge. A field that writes no parameter, such as an empty list or one that no viewpoint has, is left out.
+ * Validates the fields of a viewpoint from an untrusted caller. Each must survive a round trip through its link parameter, so the link
+ * parser is the only validator. A field that writes no parameter, such as an empty list or an unknown field, is dropped.
  */
 export function checkViewpoint({
   at,
@@ -349,13 +349,13 @@ export function checkViewpoint({
   return ok(viewpoint);
 }
 
-/** Null if the viewpoint cannot be written, or a parameter of it cannot be read. */
+/** Writes a viewpoint as link parameters and parses them again; null if either fails. */
 function readBack(viewpoint: Viewpoint): Viewpoint | null {
   try {
     const read = readParams(splitParams(viewpointParams(viewpoint).join('&')));
     return read.ok && read.value.ignored.length === 0 ? read.value.viewpoint : null;
   } catch {
-    // The writers trust their types, and throw on a value of another.
+    // The functions that write parameters trust their types, and throw on a value of another type.
     return null;
   }
 }
@@ -371,12 +371,12 @@ function clicksParam({ clicks = [] }: Viewpoint): string[] {
   return clicks.length === 0 ? [] : [`clicks=${clicks.join('-')}`];
 }
 
-/** Punctuation at its end is escaped too: a reader takes that for the end of the sentence around the link. */
+/** Escapes a parameter's value, including final punctuation, which the link parser would take for the end of a surrounding sentence. */
 function escapeParam(text: string): string {
   return encodeURIComponent(text).replace(/[).*]$/, (char) => `%${char.charCodeAt(0).toString(16)}`);
 }
 
-/** JSON with everything outside ASCII as \u escapes: one byte a character, and nothing to get wrong. */
+/** Escapes all non-ASCII characters in JSON as \u sequences, so that each character is one byte and no encoding can go wrong. */
 function ascii(json: string): string {
   return json.replaceAll(
     /[\u007f-\uffff]/g,

@@ -22,14 +22,14 @@ interface ByteWriter {
 
 type StreamConstructor = new (format: 'deflate-raw') => ByteStream;
 
-/** Fails only where the platform has no compression. */
+/** Compresses ASCII text with raw deflate. Fails only if the platform has no compression. */
 export async function deflateAscii(text: string): Promise<Result<Uint8Array>> {
   const bytes = new Uint8Array(text.length);
   for (let i = 0; i < text.length; i++) bytes[i] = text.charCodeAt(i);
   return pump('CompressionStream', bytes, Infinity);
 }
 
-/** Stops as soon as more than `maxBytes` came out, however much is still packed. */
+/** Decompresses raw deflate to ASCII text. Fails as soon as the output exceeds `maxBytes`, without decompressing the rest. */
 export async function inflateAscii(bytes: Uint8Array, maxBytes: number): Promise<Result<string>> {
   const inflated = await pump('DecompressionStream', bytes, maxBytes);
   if (!inflated.ok) return inflated;

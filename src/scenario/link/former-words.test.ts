@@ -25,7 +25,7 @@ test('a link with a story’s former caption opens with today’s, and keeps wha
 
 const today = (id: string) => must(libraryDoc(id), id);
 
-/** Two stories as release 0.3.0 saved them. One has since had a caption moved and reworded, and the other has got one more. */
+/** Two stories as release 0.3.0 saved them. Since then, one has had a caption moved and reworded, and the other has gained a caption. */
 const SAVED: readonly ScenarioDoc[] = [
   {
     ...today('late-status'),

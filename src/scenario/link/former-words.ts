@@ -85,7 +85,10 @@ export const FORMER_WORDS: Readonly<Record<string, readonly string[]>> = {
   'nemesis-streaming': ['e3de57a0'],
 };
 
-/** The `timingOf` captions that stories had in earlier releases, on both timers. Whoever moves or adds a caption adds the old ones here. */
+/**
+ * The `timingOf` checksums of the captions that stories had in earlier releases, on both timers. Whoever moves or adds a caption adds the
+ * old checksums here.
+ */
 export const FORMER_TIMINGS: Readonly<Record<string, readonly string[]>> = {
   'rawkv-case-3-1-split': ['ab06211b'],
   balance: ['b7e1d4d6'],
@@ -115,7 +118,7 @@ export const FORMER_TIMINGS: Readonly<Record<string, readonly string[]>> = {
   'fr-2-2-1': ['355e21ce', 'b7b0d167'],
 };
 
-/** A checksum of everything about a list of captions but their texts. */
+/** Returns a checksum of the ids, triggers and suggested actions of a list of captions, but not of their texts. */
 export function timingOf(beats: readonly Beat[]): string {
   const rows = beats.map(({ id, on, tryNext }) => [
     id,
@@ -126,8 +129,8 @@ export function timingOf(beats: readonly Beat[]): string {
 }
 
 /**
- * With today's wording in place of its story's former one, so that the page knows the story and can translate it. Edited texts stay.
- * Captions are moved or added only if none was edited.
+ * Replaces a story's former wording with the current one, so that the page recognises the story and can translate it. Texts that a user
+ * edited stay. Captions are moved or added only if none was edited.
  */
 export function reworded(scenario: ScenarioDoc): ScenarioDoc {
   const story = libraryDoc(scenario.id);

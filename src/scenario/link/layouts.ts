@@ -10,7 +10,10 @@ import type { Param } from './route.ts';
 
 const RUN = '#/run/';
 
-/** `of=three-zones,v1.PAYLOAD` and `load=raw`. A document is there as in the link of a run. */
+/**
+ * Returns the link parameters of a layouts request, such as `of=three-zones,v1.PAYLOAD` and `load=raw`. A document is encoded as in the
+ * link of a run.
+ */
 export async function layoutsParams(request: LayoutsRequest): Promise<Result<string[]>> {
   const parts: string[] = [];
   for (const choice of request.of) {

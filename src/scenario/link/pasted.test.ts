@@ -4,7 +4,7 @@ import { aStoreDies } from '../library/a-store-dies.ts';
 import { decodeLink, encodeLink } from './codec.ts';
 import { fragmentOf } from './pasted.ts';
 
-/** As the command line gets it, and as a browser delivers it to the page. */
+/** Returns a pasted link both as the command line gets it, and as a browser delivers it to the page. */
 const formsOf = (text: string) => [text, new URL(text, 'https://example.org/').href];
 
 const around = fc.constantFrom<(link: string) => string>(

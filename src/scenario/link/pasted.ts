@@ -1,28 +1,31 @@
-/** A pattern for any of these characters, also escaped: a browser escapes them before the page sees its address. */
+/** Returns a pattern for any of these characters, plain or percent-encoded, since a browser encodes them before the page sees its URL. */
 function anyOf(characters: string): string {
   return Array.from(characters, (each) => `${each}|${encodeURIComponent(each)}`).join('|');
 }
 
 const ZERO_WIDTH = anyOf('\u00ad\u200b\u200c\u200d\u200e\u200f\u2060\ufeff');
-/** Typographic and CJK punctuation, and spaces. Some languages close a quotation with the mark that opens it in English. */
+/** Matches typographic and CJK punctuation, and special spaces. Some languages close a quotation with the mark that opens it in English. */
 const MARKS = anyOf('“”‘’«»‹›…–—。．｡，、､；：！？～）］｝＞＂＇」｣』】〕〗〉》\u00a0\u2009\u202f\u3000');
 
-/** Where mail and chat programs break a long address: line ends with the quote marks behind them, and what has no width. */
+/** Matches what mail and chat programs insert into a long URL: line breaks with the quote marks after them, and zero-width characters. */
 const BREAKS = new RegExp(` ?[\\r\\n][\\s>]*|${ZERO_WIDTH}`, 'gi');
-/** A browser drops a line end, and escapes the indent or quote marks behind it. In typed text, the group, they may be meant. */
+/**
+ * Matches the indent or quote marks that a browser percent-encodes after dropping a line break. The group matches parameters with typed
+ * text, in which they may be intended.
+ */
 const INDENTS = /([?&;](?:vs|vary|point)=[^&]*)|(?:%20|%3E){2,}/gi;
-/** What closes the sentence, the brackets or the Markdown around a link. */
+/** Matches the punctuation that closes the sentence, the brackets or the Markdown around a link. */
 const CLOSING = new RegExp(`(?:[ \\t)\\].,;:!?'*]|${anyOf('">`')}|%20|${MARKS}){1,16}$`, 'i');
-/** A comparison is typed text, and may end with an ASCII quote of its own. */
+/** Like `CLOSING`, for a link that ends with a comparison (`vs=`). That is typed text, which may end with an ASCII quote of its own. */
 const CLOSING_COMPARISON = new RegExp(`(?:[ \\t)\\]>.,;*]|${MARKS}){1,16}$`, 'i');
 
 /**
- * What stands behind `#/` in a link as people paste it: wrapped by a mail program, inside brackets or Markdown, escaped for HTML.
- * Null when the text is no link.
+ * Extracts the part after `#/` from a link as people paste it: wrapped by a mail program, inside brackets or Markdown, or escaped for HTML.
+ * Null if the text is not a link.
  */
 export function fragmentOf(pasted: string): string | null {
   const text = pasted.replaceAll(BREAKS, '').replaceAll(INDENTS, '$1').replaceAll('&amp;', '&');
-  // Of Markdown's `[words](address)` the words may be a shortened address.
+  // In Markdown's `[text](address)` only the address is used, since the text may be a shortened copy of it.
   const address = text.slice(text.indexOf('](') + 1);
   const start = /(?:#|%23)\/|(?:^|\/)#(?=[a-z])/.exec(address);
   if (start === null) return null;

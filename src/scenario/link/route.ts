@@ -1,21 +1,21 @@
 import { isReleaseName } from '../../model/release.ts';
 import { fragmentOf } from './pasted.ts';
 
-/** The first word of an address that is not a run's. No story may have one of these as its id. */
+/** The first path segments of the URLs that open a screen other than a run. No story may have one of these as its id. */
 export const SCREEN_WORDS = ['course', 'new', 'layouts', 'hunt', 'design', 'explain'] as const;
 
-/** An address split into its parts. That takes neither the library nor the codec, so the page knows it at once. */
+/** A URL split into its parts. Splitting needs neither the library nor the codec, so the page knows the route at once. */
 export interface Route {
-  /** `home`: the address names nothing. */
+  /** The screen that the URL opens; `home` if its path is empty. */
   readonly kind: (typeof SCREEN_WORDS)[number] | 'run' | 'home';
-  /** What follows a screen's word, or the whole path of a run. */
+  /** The path after the screen's name, or the whole path of a run. */
   readonly path: string;
   readonly params: readonly Param[];
 }
 
 export type Param = readonly [name: string, value: string];
 
-/** Takes a whole address or the part from `#` on, as people paste it. Null when the text is no link. */
+/** Parses a whole URL or its part from `#` on, as people paste it. Null if the text is not a link. */
 export function routeOf(text: string): Route | null {
   const fragment = fragmentOf(text);
   if (fragment === null) return null;
@@ -27,18 +27,18 @@ export function routeOf(text: string): Route | null {
   return { kind: path === '' ? 'home' : 'run', path, params };
 }
 
-/** Of a repeated parameter, the last one counts. */
+/** Returns the value of a link parameter. If it is repeated, the last one counts. */
 export function paramOf(params: readonly Param[], name: string): string | undefined {
   return params.findLast(([each]) => each === name)?.[1];
 }
 
-/** Undefined if the parameters name no release, or a malformed one. */
+/** Returns the release that a link's parameters name; undefined if they name none, or a malformed one. */
 export function releaseIn(params: readonly Param[]): string | undefined {
   const release = paramOf(params, 'r');
   return release !== undefined && isReleaseName(release) ? release : undefined;
 }
 
-/** `a=1&b` as names with their unescaped values. */
+/** Splits a query such as `a=1&b` into names and unescaped values. */
 export function splitParams(search: string): Param[] {
   return search
     .split('&')
@@ -53,7 +53,7 @@ export function query(params: readonly string[]): string {
   return params.length === 0 ? '' : `?${params.join('&')}`;
 }
 
-/** Mail and chat programs like to escape `:` and `@`; anything malformed is left for the check that follows. */
+/** Decodes percent escapes, since mail and chat programs like to escape `:` and `@`. Anything malformed is left for later validation. */
 function unescapeParam(text: string): string {
   return text.replaceAll(/%([0-7][0-9A-Fa-f])/g, (_, hex: string) =>
     String.fromCharCode(Number.parseInt(hex, 16)),

@@ -3,26 +3,26 @@ import type { SimTime } from '../../model/time.ts';
 import { digitChar, digitOf } from './base64url.ts';
 
 /**
- * The print of a run: one digit of its running fingerprint at up to sixteen moments. A link carries it, so that whoever replays
- * the run with another version of the model learns that it is another run, and from when on. Models change early in a run more
- * often than late, so the moments lie closer together there:
+ * A run's short fingerprint for links: one digit of its running fingerprint at up to sixteen moments. Whoever replays the link with another
+ * version of the model learns from it that the run differs, and from when on. Runs diverge early more often than late, so the moments lie
+ * closer together there:
  *
- *     0 ┼┼─┼──┼───┼────┼─────┼──────┼ … ┼ the last step
+ *    0 ┼┼─┼──┼───┼────┼─────┼──────┼ … ┼ the last step
  */
 export interface RunPrint {
-  /** The last moment, in steps of {@link PRINT_STEP_US}; 0 for a run that has hardly begun. */
+  /** The time of the last digit, in steps of {@link PRINT_STEP_US}; 0 for a run that has hardly begun. */
   readonly steps: number;
-  /** From 0 to 63, one for each of {@link printSteps}. */
+  /** The fingerprint digits, from 0 to 63, one for each of {@link printSteps}. */
   readonly digits: readonly number[];
 }
 
-/** Prints in links rest on these numbers: they stay. */
+/** The time unit of a link's short fingerprint. Existing links depend on it and on the constants below, so they must not change. */
 export const PRINT_STEP_US: SimTime = 100_000;
 const MOMENTS = 16;
 const STEPS_CHARS = 3;
 const SUM_CHARS = 2;
 
-/** Where a print of so many steps has its digits, in order. */
+/** Returns the steps at which a `RunPrint` of this many steps has its digits, in order. */
 export function printSteps(steps: number): readonly number[] {
   const places: number[] = [];
   for (let i = 1; i <= MOMENTS && steps > 0; i++) {
@@ -32,13 +32,16 @@ export function printSteps(steps: number): readonly number[] {
   return places;
 }
 
-/** `of`: what the link says to run. It is part of the checksum: a print that stands beside another seed says nothing. */
+/**
+ * Formats a `RunPrint` for a link. `of` identifies the scenario and seed, and is part of the checksum, since a fingerprint means nothing
+ * for another seed.
+ */
 export function formatPrint({ steps, digits }: RunPrint, of: string): string {
   const text = number(steps, STEPS_CHARS) + digits.map(digitChar).join('');
   return sumOf(text, of) + text;
 }
 
-/** Null when it is spoilt, or the print of something else. */
+/** Parses a `RunPrint` from a link; null if it is corrupt, or belongs to another scenario or seed than `of`. */
 export function parsePrint(text: string, of: string): RunPrint | null {
   const rest = text.slice(SUM_CHARS);
   if (text.length > SUM_CHARS + STEPS_CHARS + MOMENTS || text !== sumOf(rest, of) + rest) return null;
@@ -53,7 +56,7 @@ function sumOf(text: string, of: string): string {
   return number(hash32(`${of} ${text}`), SUM_CHARS);
 }
 
-/** The lowest digits of a number, highest first. */
+/** Formats the lowest `chars` Base64 digits of a number, highest first. */
 function number(value: number, chars: number): string {
   let text = '';
   for (let rest = value; text.length < chars; rest = Math.floor(rest / 64))

@@ -3,7 +3,7 @@ import type { SimTime } from '../../model/time.ts';
 import type { Chosen } from './choices.ts';
 import type { RunPrint } from './run-print.ts';
 
-/** What `look=` says: the dock is closed (`story`) or open (`instruments`), or the run waits at each caption (`lesson`). */
+/** The values of a link's `look=`: the dock is closed (`story`) or open (`instruments`), or the run waits at each caption (`lesson`). */
 export const LOOKS = ['story', 'instruments', 'lesson'] as const;
 export type Look = (typeof LOOKS)[number];
 
@@ -31,47 +31,47 @@ export function isTool(text: string | null): text is ToolId {
   return TOOLS.some((tool) => tool === text);
 }
 
-/** What of the view a link carries, beside the run. */
+/** The display state that a link carries besides the run, such as the time, the selection and the tool. */
 export interface Viewpoint extends Chosen {
-  /** The moment; null: the beginning. */
+  /** The time of the playhead; null for the beginning. */
   readonly at: SimTime | null;
-  /** What is selected; null: nothing. */
+  /** The selected entity; null if nothing is selected. */
   readonly selection: EntityRef | null;
-  /** What another run of this does differently that it is compared with (`--off R-SORT`); absent: nothing is compared. */
+  /** The changes of a variant that the run is compared with, such as `--off R-SORT`; absent if nothing is compared. */
   readonly versus?: string;
-  /** The chart shows a trade-off: flags of `raftide vary`, or '' for the story's dial. */
+  /** The trade-off that the chart shows: flags of `raftide vary`, or '' for the story's default dial. */
   readonly vary?: string;
-  /** Its point on the stage, such as `own:5ms`. */
+  /** The point of the trade-off that the stage shows, such as `own:5ms`. */
   readonly point?: string;
-  /** Absent: the dock is closed, unless `tool` or `versus` opens it. */
+  /** How the run is presented. If absent, the dock is closed unless `tool` or `versus` opens it. */
   readonly look?: Look;
   readonly tool?: ToolId;
-  /** The stop of its lesson, from 1. */
+  /** The number of the lesson's stop, from 1. */
   readonly stop?: number;
-  /** The run is shown with this rule and without it, side by side; or for {@link WHY}, with what has broken it. */
+  /** The rule with and without which the run is shown side by side. For {@link WHY}, the run is shown with whatever broke it. */
   readonly brokenRule?: string;
-  /** The run opens in the builder, or in a hunt. */
+  /** Opens the run in the builder (`edit`) or in a hunt. */
   readonly opens?: 'edit' | 'hunt';
-  /** The indexes of the commands that the sender added. Absent: they are inferred from the story's script. */
+  /** The indexes of the commands that the link's sender added. If absent, they are inferred from the story's script. */
   readonly clicks?: readonly number[];
 }
 
-/** In place of a broken rule: the run as it is, and whichever rule or commands break it. */
+/** The value of `brokenRule` that shows the run as it is, with whichever rule or commands break it. */
 export const WHY = 'why';
 
 export const NO_VIEWPOINT: Viewpoint = { at: null, selection: null };
 
-/** What a link says of the model that it was made with. */
+/** What a link says about the version of Raftide that made it. */
 export interface LinkOrigin {
-  /** Of the run that its sender saw; null: it has none. */
+  /** The short fingerprint of the run that the link's sender saw; null if the link has none. */
   readonly print: RunPrint | null;
-  /** It was made before links had prints; the model has changed for every run since. */
+  /** True if the link was made before links had fingerprints. The model has changed for every run since. */
   readonly mayDiffer: boolean;
-  /** The release that made it; absent if it names none. */
+  /** The release that made the link; absent if it names none. */
   readonly release?: string;
 }
 
 export const NO_ORIGIN: LinkOrigin = { print: null, mayDiffer: false };
 
-/** What a link may select: `region:3`, `link:az-1/az-2`. */
+/** Matches the selections that a link may have, such as `region:3` or `link:az-1/az-2`. */
 export const SELECTION = /^[a-z][a-z-]*:[A-Za-z0-9@_./-]{1,128}$/;

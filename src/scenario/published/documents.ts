@@ -5,7 +5,7 @@ import { withSlowStoreEviction } from '../document/defaults.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import { parseScenario } from '../document/parse.ts';
 
-/** The parts of a document as somebody would write them, on production timers. */
+/** The cluster, workload and settings of a validation experiment, as somebody would write them in a document, on production timers. */
 export interface Setup {
   readonly cluster: object;
   readonly workload: readonly object[];
@@ -14,7 +14,7 @@ export interface Setup {
 
 export interface Experiment {
   readonly setup: Setup;
-  /** Actions, as for `--do`. All come at the same moment. */
+  /** The experiment's faults, as actions for `--do`. All happen at the same time. */
   readonly faults: readonly string[];
   readonly recovery?: readonly [secondsLater: number, action: string];
   readonly seconds: number;
@@ -27,7 +27,7 @@ const READER = { kind: 'reads', id: 'reader', az: 'az-3', replicaRead: 'closest-
 const upTo = (count: number) => Array.from({ length: count }, (_, i) => i);
 const storesIn = (...zones: number[]) => zones.map((zone) => ({ az: `az-${zone}` }));
 
-/** Three zones with a store and a member of PD each. Each of six Regions has a thread of its own. */
+/** A setup of three zones, each with a store and a PD member. Each of six Regions has its own thread. */
 export const PLAIN: Setup = {
   cluster: {
     pd: { az: 'az-1', otherAzs: ['az-2', 'az-3'] },
@@ -38,7 +38,7 @@ export const PLAIN: Setup = {
   workload: upTo(6).map((i) => ({ ...BANK, id: `r${i + 1}`, firstAccount: 10 * i })),
 };
 
-/** PD's defaults before 8.5.2. */
+/** The plain setup with the leader lease that was PD's default before 8.5.2. */
 export const OLD_LEASE: Setup = { ...PLAIN, config: { pd: { leaderLeaseUs: '3s', tsoWindowMs: 3_000 } } };
 
 export const MANY_REGIONS: Setup = {
@@ -56,7 +56,7 @@ export const CHANGEFEED: Setup = {
   },
 };
 
-/** Threads that hardly pause, so that some hold locks at the moment of the fault. */
+/** A bank whose threads hardly pause, so that some hold locks at the moment of the fault. */
 const BUSY_BANK = { ...BANK, threads: 8, accounts: 60, thinkUs: '1ms', startAtUs: '9.7s' };
 
 export const BUSY_CLIENT: Setup = {
@@ -74,13 +74,13 @@ export const DISTANT_READER: Setup = {
   workload: [{ ...BANK, thinkUs: '10s' }, READER],
 };
 
-/** The reader's zone has a second store, on which PD can rebuild its replica. */
+/** A setup in which the reader's zone has a second store, on which PD can rebuild its replica. */
 export const SPARE_STORE: Setup = {
   ...DISTANT_READER,
   cluster: { stores: storesIn(1, 2, 3, 3), regions: [{ voters: [1, 2, 3], leader: 1 }] },
 };
 
-/** Three replicas in the leader's zone, and two in another. */
+/** A setup for follower replication: three replicas in the leader's zone, and two in another. */
 export const FOLLOWER_REPLICATION: Setup = {
   cluster: { stores: storesIn(1, 1, 1, 2, 2), replicas: 5, leaderAz: 'az-1' },
   workload: [{ ...BANK, thinkUs: '100ms' }],
@@ -103,7 +103,7 @@ export function scenarioOf(id: string, title: string, experiment: Experiment, fa
   return parsed.value;
 }
 
-/** The document of a published row. Its PD evicts slow stores, as a stock one does. */
+/** Returns the scenario that reproduces a published measurement. Its PD evicts slow stores, as a stock one does. */
 export function documentOf(id: string, title: string, experiment: Experiment): ScenarioDoc {
   const scenario = scenarioOf(`published-${id}`, title, experiment, FAULT_AT);
   return { ...scenario, config: withSlowStoreEviction(scenario.config) };

@@ -5,7 +5,7 @@ import { scenarioOf } from './documents.ts';
 import type { Experiment, Setup } from './documents.ts';
 import type { Figure } from './rows.ts';
 
-/** Experiments that were done to a real cluster for this project. docs/validation.md#measured-beside-simulated has the method. */
+/** Experiments that were run on a real cluster for this project. docs/validation.md#measured-beside-simulated has the method. */
 
 /** How far the real median may lie outside the seeds' range: a margin, or a share of their median if that is more. */
 const TOLERANCES = { steady: [0.2, 0.1], event: [1, 0.15] } as const;
@@ -13,19 +13,22 @@ const TOLERANCES = { steady: [0.2, 0.1], event: [1, 0.15] } as const;
 export interface MeasuredRow extends Experiment {
   readonly title: string;
   readonly figure: Figure;
-  /** One figure for each pass on the real cluster. */
+  /** The measured value of each pass on the real cluster. */
   readonly real: readonly number[];
-  /** One for each seed of release 0.4.0, written down before the first real run. Never record these again. */
+  /** The simulated value for each seed in release 0.4.0, written down before the first real run. Never record these again. */
   readonly predicted: readonly number[];
   /** What the model lacked, if the prediction was wrong and today's runs agree. */
   readonly corrected?: string;
-  /** Why today's runs disagree; absent if they agree. */
+  /** Why the current simulation disagrees with the real cluster; absent if it agrees. */
   readonly differs?: string;
 }
 
 export const MEASURED_SEEDS = [1, 2, 3, 4, 5] as const;
 
-/** Timers all start at 0, so the seeds also spread the fault over a tick and over a lease's renewal. */
+/**
+ * Returns the time of the fault for a seed. All timers start at 0, so the seeds also spread the fault over a tick and over a lease's
+ * renewal.
+ */
 export const faultAtOf = (seed: number): number => 16_037_000 + 800_000 * (seed - 1);
 
 const CLUSTER = {
@@ -46,12 +49,12 @@ const writerOf = (from: string) => ({
   thinkUs: '500ms',
 });
 
-/** Each of six Regions takes two raw writes a second. */
+/** A setup in which each of six Regions takes two raw writes a second. */
 const STEADY: Setup = { cluster: CLUSTER, workload: ['b', 'f', 'j', 'n', 'r', 'v'].map(writerOf) };
 
 const IDLE: Setup = { ...STEADY, workload: STEADY.workload.map((writer) => ({ ...writer, endAtUs: '16s' })) };
 
-/** Store 1 leads Region 3, [i, k), and store 3 leads Region 4, [k, m). */
+/** A setup for a merge: store 1 leads Region 3, [i, k), and store 3 leads Region 4, [k, m). */
 const HALVES: Setup = {
   ...STEADY,
   cluster: {
@@ -61,7 +64,7 @@ const HALVES: Setup = {
   },
 };
 
-/** A burst uses up the cached timestamps of store 1, which would last for minutes under the steady load. */
+/** A setup with a burst of writes that uses up store 1's cached timestamps, which would last for minutes under the steady load. */
 const BURST: Setup = {
   ...STEADY,
   workload: [...STEADY.workload, { ...writerOf('a'), thinkUs: '5ms', startAtUs: '22s', endAtUs: '32s' }],
@@ -206,7 +209,7 @@ export function measuredDocumentOf(id: MeasuredId, seed: number): ScenarioDoc {
   return { ...scenarioOf(`measured-${id}`, MEASURED[id].title, MEASURED[id], faultAtOf(seed)), seed };
 }
 
-/** The rule that was fixed together with the predictions. */
+/** True if the simulated values agree with the real median, by the criterion that was fixed together with the predictions. */
 export function agreesWithReal({ real, faults }: MeasuredRow, simulated: readonly number[]): boolean {
   const [margin, share] = TOLERANCES[faults.length === 0 ? 'steady' : 'event'];
   const tolerance = Math.max(margin, share * (medianOf(simulated) ?? NaN));

@@ -11,21 +11,21 @@ import {
 } from './documents.ts';
 import type { Experiment } from './documents.ts';
 
-/** What can be read from a run, each with its unit. */
+/** The metrics that validation experiments read from a run, each with its unit. */
 export const UNITS = {
   /** The time without service. */
   outage: 's',
   /** The peak age of the checkpoint. */
   lag: 's',
-  /** From the start of a transfer to the new leader. */
+  /** The time from the start of a leader transfer until there is a new leader. */
   transfer: 'ms',
-  /** The median read. */
+  /** The median read latency. */
   read: 'ms',
   /** Copies of entries that cross zones, as a share of those that the leader alone would send. */
   copies: '%',
   /** How many operations of each thread waited for a silent store. */
   timeouts: '×',
-  /** From the fault to the first read on the new replica. */
+  /** The time from the fault to the first read on the new replica. */
   return: 'min',
   /** The median age of a change's timestamp when its store sends it. */
   timestampAge: 's',
@@ -33,9 +33,9 @@ export const UNITS = {
   medianLag: 's',
   /** The longest time in which the checkpoint does not advance. */
   stall: 's',
-  /** From a restart until the checkpoint is less than 10 s old. */
+  /** The time from a restart until the checkpoint is less than 10 s old. */
   catchUp: 's',
-  /** From the fault to a new leader, as the mean of the Regions that elect one. */
+  /** The time from the fault to a new leader, averaged over the Regions that elect one. */
   newLeaders: 's',
   newOwner: 's',
   newPdLeader: 's',
@@ -48,15 +48,21 @@ export type Figure = keyof typeof UNITS;
 export interface PublishedRow extends Experiment {
   readonly title: string;
   readonly sources: readonly (readonly [name: string, url: string])[];
-  /** The year, where the source names no release. */
+  /** The release that the source is about, or the year if it names none. */
   readonly release: string;
-  /** Somebody saw the figure; a test met it or a vendor states it; or it follows from the behaviour that the source describes. */
+  /**
+   * The kind of evidence. `measurement`: somebody saw the value. `bound`: a test met it, or a vendor states it. `behaviour`: it follows
+   * from what the source describes.
+   */
   readonly kind: 'measurement' | 'bound' | 'behaviour';
   readonly published: string;
   readonly figure: Figure;
-  /** What agrees with the source. It holds for the median seed of a measurement, and else for every seed. */
+  /**
+   * The range of simulated values that agree with the source. A measurement needs the median seed within it, and other kinds need every
+   * seed.
+   */
   readonly range: readonly [min: number, max: number];
-  /** Why the runs are outside the range; absent if they are within. */
+  /** Why the simulated values are outside `range`; absent if they are within. */
   readonly differs?: string;
 }
 

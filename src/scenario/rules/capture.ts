@@ -7,7 +7,7 @@ const CHECKPOINT = 'checkpoint-soundness';
 const DOWNSTREAM = 'downstream-equality';
 const PROGRESS = 'resolved-ts-progress';
 
-/** The capture cluster: from the event feed to the second cluster. */
+/** The protocol rules of the capture cluster, from the event feed to the downstream cluster. */
 export const CAPTURE_RULES: readonly RuleSpec[] = [
   extraRule(
     'R-FENCE',

@@ -9,7 +9,7 @@ const PROGRESS = 'resolved-ts-progress';
 const QUORUM = 'resolved-ts-quorum';
 const QUOTA = 'sink-memory';
 
-/** Change data capture inside a store. */
+/** The protocol rules of change data capture inside a store. */
 export const CDC_RULES: readonly RuleSpec[] = [
   rule(
     'R-OBSERVE-BEFORE-ACK',

@@ -23,7 +23,7 @@ export const RULES: readonly RuleSpec[] = [
   ...CDC_RULES,
   ...CAPTURE_RULES,
 
-  // Regions and consensus.
+  // The rules of Regions and Raft consensus.
   rule(
     'R-COMMIT-OWN-TERM',
     'A leader commits an entry by counting replicas only if the entry is from its own term.',
@@ -177,12 +177,12 @@ function specOf(id: string): RuleSpec | undefined {
   return RULES.find((entry) => entry.id === id);
 }
 
-/** Whether a rule holds in a run with these switches. */
+/** True if the rule `id` holds in a run with these rule settings. */
 export function holds(rules: RuleSet, id: string): boolean {
   return specOf(id)?.initially === 'off' ? (rules.on ?? []).includes(id) : !rules.off.includes(id);
 }
 
-/** The switches with one of them set; what is as it is initially is not written down. An unknown id is written down too. */
+/** Returns the rule settings with one rule switched on or off. A rule in its default state is not listed. An unknown id is always listed. */
 export function withRule(rules: RuleSet, id: string, wanted: boolean): RuleSet {
   const spec = specOf(id);
   if (spec !== undefined && holds(rules, id) === wanted) return rules;
@@ -195,7 +195,7 @@ export function withRule(rules: RuleSet, id: string, wanted: boolean): RuleSet {
   return onNow.length === 0 ? { off: offNow } : { off: offNow, on: onNow };
 }
 
-/** The story is timed so that a rule decides its outcome. On other timers that race may not happen. */
+/** True if the story is timed so that a rule decides its outcome. On other timers that race may not happen. */
 export function stagesRace(story: string): boolean {
   return story !== '' && RULES.some((entry) => entry.story === story);
 }
@@ -203,5 +203,5 @@ export function stagesRace(story: string): boolean {
 /** Rules whose absence a check can notice. */
 export const GUARDED_RULES: readonly RuleSpec[] = RULES.filter(({ guards }) => guards.length > 0);
 
-/** Rules that a story can show broken. */
+/** The rules that have a story which fails without them. */
 export const BREAKABLE_RULES: readonly RuleSpec[] = GUARDED_RULES.filter(({ story }) => story !== '');

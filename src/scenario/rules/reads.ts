@@ -4,7 +4,7 @@ import type { RuleSpec } from './rule.ts';
 const SNAPSHOT = ['snapshot-isolation', 'bank-sum'];
 const SAFE_TS = ['safe-ts-sound'];
 
-/** What reads on followers rest on. */
+/** The protocol rules of follower reads and stale reads. */
 export const READ_RULES: readonly RuleSpec[] = needing(
   'readers',
   rule(

@@ -5,7 +5,7 @@ import { needing, provoked, rule } from './rule.ts';
 const POINT = 'point-in-time';
 const COVERAGE = 'redo-coverage';
 
-/** What syncpoints and the redo log rest on. docs/protocols/recovery.md says what happens without each. */
+/** The protocol rules of syncpoints and the redo log. docs/protocols/recovery.md says what happens without each. */
 export const RECOVERY_RULES: readonly RuleSpec[] = [
   ...needing(
     'syncpoints',

@@ -12,20 +12,26 @@ export interface RuleSpec {
   readonly id: string;
   /** What the rule demands, as a sentence. */
   readonly words: string;
-  /** Ids of the checks that notice when it is broken. */
+  /** The ids of the checks that notice when the rule is broken. */
   readonly guards: readonly string[];
   readonly source: string;
-  /** Library story that shows it, '' when there is none: it runs well as it is, and breaks with the rule off. */
+  /** The library story that passes as it is and fails with the rule off; '' if there is none. */
   readonly story: StoryId | '';
-  /** A further story that breaks without it, and shows a real bug that no other story shows. */
+  /** Another story that fails without the rule, and shows a real bug that no other story shows. */
   readonly alsoIn?: StoryId;
-  /** Settings with which the story shows it, as for `--set`: what they stand for is wrong whether the rule holds or not. */
+  /**
+   * The settings that the story needs to show the rule, written as for `--set`. They model a flaw that exists whether the rule holds or
+   * not.
+   */
   readonly given?: readonly string[];
   /** The rule applies only in a scenario that has this feature. */
   readonly needs?: Feature;
-  /** Commands that Now break it adds to both runs of the story, so that somebody is harmed by what broke. */
+  /** Commands that the page's "Now break it" adds to both runs of the story, so that the violation has a visible consequence. */
   readonly provoke?: readonly ScenarioCommand[];
-  /** Most rules hold unless `rules.off` names them. A rule that the real systems lack holds only where `rules.on` does. */
+  /**
+   * The rule's default state. Most rules hold unless `rules.off` names them. A rule that the real systems lack holds only if `rules.on`
+   * names it.
+   */
   readonly initially: 'on' | 'off';
 }
 
@@ -37,13 +43,13 @@ export const rule = (
   story: RuleSpec['story'] = '',
 ): RuleSpec => ({ id, words, guards, source, story, initially: 'on' });
 
-/** A rule that matters only in a system with a fault of its own: the story shows it with these settings. */
+/** Defines a rule that matters only in a system with another flaw, which the settings `given` add to its story. */
 export const remedy = (given: readonly string[], ...entry: Parameters<typeof rule>): RuleSpec => ({
   ...rule(...entry),
   given,
 });
 
-/** A rule whose story harms nobody until these commands are added. */
+/** Defines a rule whose story shows no visible harm until the commands `provoke` are added. */
 export const provoked = (
   provoke: readonly ScenarioCommand[],
   ...entry: Parameters<typeof rule>
@@ -52,12 +58,12 @@ export const provoked = (
   provoke,
 });
 
-/** A rule that the real systems do not have. */
+/** Defines a rule that the real systems do not have, so it is off by default. */
 export const extraRule = (...entry: Parameters<typeof rule>): RuleSpec => ({
   ...rule(...entry),
   initially: 'off',
 });
 
-/** Rules that apply only with a feature. */
+/** Marks rules as applying only in a scenario with the given feature. */
 export const needing = (needs: Feature, ...rules: readonly RuleSpec[]): RuleSpec[] =>
   rules.map((each) => ({ ...each, needs }));

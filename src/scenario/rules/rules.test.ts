@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { holds, RULE_IDS, RULES, withRule } from './index.ts';
 
-/** Ids in quotes in the code of the simulated servers: those are the switches that something reads. */
+/** Returns the rule ids that appear in quotes in the simulated servers' code, which are the rules that something reads. */
 function idsInSystems(): Set<string> {
   const root = new URL('../../systems/', import.meta.url);
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter(

@@ -1,7 +1,7 @@
 import { needing, rule } from './rule.ts';
 import type { RuleSpec } from './rule.ts';
 
-/** What a changefeed must do when schemas change. docs/protocols/schema-changes.md says what happens without each. */
+/** The protocol rules for schema changes in a changefeed. docs/protocols/schema-changes.md says what happens without each. */
 export const SCHEMA_RULES: readonly RuleSpec[] = [
   rule(
     'R-DDL-BARRIER',

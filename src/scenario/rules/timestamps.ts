@@ -12,7 +12,7 @@ const CAUSALITY = 'causality';
 const RESOLVED = 'resolved-ts-safety';
 const READS = 'read-your-writes';
 
-/** Timestamps: PD's, and those of raw writes in both generations. */
+/** The protocol rules of timestamps: PD's, and those of raw writes with both cached timestamps and hybrid clocks. */
 export const TIMESTAMP_RULES: readonly RuleSpec[] = [
   rule(
     'R-TSO-SYNC-FIRST',

@@ -7,7 +7,7 @@ const SUM = 'bank-sum';
 const EXCLUSIVE = 'lock-exclusive';
 const RESOLVED = 'resolved-ts-safety';
 
-/** Percolator's rules, and what change data capture needs of transactions. */
+/** The protocol rules of transactions: Percolator's, and those that change data capture needs. */
 export const TXN_RULES: readonly RuleSpec[] = [
   rule(
     'R-TXN-CONFLICT-CHECK',

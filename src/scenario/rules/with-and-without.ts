@@ -4,12 +4,12 @@ import { setPaths } from '../document/set.ts';
 import { withRule } from './index.ts';
 import type { RuleSpec } from './rule.ts';
 
-/** Whether a run is one of the rule's stories, or lacks the rule. A rule that has no story takes any run. */
+/** True if a scenario is one of the rule's stories, or has the rule switched off. A rule without a story matches any scenario. */
 export function isAbout(rule: RuleSpec, { id, rules }: ScenarioDoc): boolean {
   return [id, ''].includes(rule.story) || rule.alsoIn === id || rules.off.includes(rule.id);
 }
 
-/** The document with the rule and without it; the rule's settings, and the commands that provoke its harm, come with both. */
+/** Returns the scenario with the rule on and with it off. Both get the rule's `given` settings and its `provoke` commands. */
 export function withAndWithout(
   rule: RuleSpec,
   scenario: ScenarioDoc,

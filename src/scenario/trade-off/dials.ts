@@ -8,21 +8,24 @@ import { timersOf } from '../document/timers.ts';
 import type { StoryId } from '../library/catalogue.ts';
 import { libraryDoc } from '../library/index.ts';
 
-/** A prepared trade-off of a story. Its protocol page has the arithmetic, which `tests/figures/dials.test.ts` checks. */
+/**
+ * A predefined trade-off experiment of a story, shown as a slider. The story's protocol page has the arithmetic, which
+ * `tests/figures/dials.test.ts` checks.
+ */
 export interface Dial {
   readonly over: readonly string[];
   readonly values: readonly string[];
-  /** For the slider, where they say more than the values. */
+  /** The slider's labels, if they are more informative than the values. */
   readonly labels?: readonly string[];
-  /** What each path is set to; by default the value itself. */
+  /** Returns the text to assign to each path in `over` for a value; by default the value itself. */
   readonly textsOf?: (value: string) => readonly string[];
   readonly opensOn: string;
-  /** A moment at which the stage shows the setting at work. */
+  /** A time in the run at which the stage shows the setting's effect. */
   readonly showsAt: SimTime;
   readonly figures: FigurePair;
-  /** Makes the story a fair experiment for all values. */
+  /** Adapts the story so that it is a fair experiment for all values. */
   readonly prepare: (story: ScenarioDoc) => ScenarioDoc;
-  /** Without them, it has the usual alternative. */
+  /** The runs to compare with. If absent, the default baseline is used. */
   readonly alternatives?: Alternatives;
 }
 
@@ -34,7 +37,7 @@ const ZONES = ['az-1', 'az-2', 'az-3'];
 
 export const ETCD_PAUSE_US = 1_200_000;
 
-/** Time for two syncpoints of the longest interval. */
+/** How much later the undo story's commands come: time for two syncpoints of the longest interval. */
 const UNDO_DELAY_US = 20 * US_PER_S;
 
 const loadUntil = ({ workload }: ScenarioDoc, endAtUs: SimTime) =>
@@ -144,7 +147,7 @@ export type DialId = keyof typeof DIALS;
 
 export const DIAL_IDS = Object.keys(DIALS) as readonly DialId[];
 
-/** A dial is written for its story's zones, stores and script, on fast timers. */
+/** Returns a scenario's predefined trade-off (dial), or null. A dial applies only with its story's zones, stores and script, on fast timers. */
 export function dialOf(scenario: ScenarioDoc): DialId | null {
   const { id, cluster, commands } = scenario;
   const dial = DIAL_IDS.find((each) => each === id);

@@ -11,25 +11,25 @@ import { setPaths } from '../document/set.ts';
 import meanings from './meanings.json' with { type: 'json' };
 import { sinkFields } from './sink-fields.ts';
 
-/** Something that can be varied in a document. */
+/** A field of a document that a trade-off can vary. */
 export interface Field {
   readonly path: string;
   readonly value: number | boolean | string;
-  /** In English. For a field of a command, the command itself. */
+  /** The field's description in English. For a field of a command, the command's text. */
   readonly meaning: string;
-  /** Only of a server's setting. */
+  /** The declaration of the field, if it is a server setting. */
   readonly setting?: Setting<unknown>;
 }
 
-/** By `raft.tickUs`, `bank.threads` or `changefeed.spans`. */
+/** The description of each field, by keys such as `raft.tickUs`, `bank.threads` or `changefeed.spans`. */
 const MEANINGS: Readonly<Record<string, string>> = meanings;
 
 const PROPOSED_MAX = 6;
 
-/** These numbers are names, so a curve over them means nothing. */
+/** Matches the numeric fields that are ids, over which a curve would mean nothing. */
 const IDS = /^(region|store|node|from|to|into|table)$/;
 
-/** 1, 2, 5, 10 and so on, up to the largest setting. */
+/** The round values to propose: 1, 2, 5, 10 and so on, up to the largest setting. */
 const ROUND = Array.from({ length: 13 }, (_, zeros) =>
   [1, 2, 5].map((digit) => Number(`${digit}e${zeros}`)),
 ).flat();
@@ -70,7 +70,7 @@ function numbersIn(spec: object, prefix: string, meaningOf: (name: string) => st
         value,
         meaning,
       }));
-    // A fault keeps its durations as they were typed.
+    // A fault keeps its durations as the text that was typed, so they are parsed here.
     const value = typeof given === 'string' && isTime(path) ? parseDuration(given) : given;
     if (typeof value === 'number' || typeof value === 'boolean')
       return IDS.test(name) ? [] : { path, value, meaning: meaningOf(name) };
@@ -82,7 +82,7 @@ function numbersIn(spec: object, prefix: string, meaningOf: (name: string) => st
 
 export const isTime = (path: string) => /(Us|\.at|-interval|-timeout)$/.test(path);
 
-/** As `--over` takes it. */
+/** Formats a field's value as `--over` takes it. */
 export function fieldText(path: string, value: unknown): string {
   if (typeof value !== 'number' || !isTime(path)) return String(value);
   if (value === 0 || value >= US_PER_S) return formatSeconds(value);
@@ -106,12 +106,12 @@ export function setWithLease(scenario: ScenarioDoc, assignments: readonly string
   return withLease(Math.floor((9 * electionTicks * tickUs) / 10));
 }
 
-/** The present value, and the nearest round ones that the document allows. */
+/** Returns values to try for a field: its current value, and the nearest round values that the document allows. */
 export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: Field): string[] {
   const isValid = (each: unknown) => {
     const run = setWithLease(scenario, [`${path}=${fieldText(path, each)}`]);
     if (!run.ok || !path.includes('.sink.')) return run.ok;
-    // A sink takes a value beyond its bounds, and uses the bound instead.
+    // A sink accepts a value beyond its bounds and clamps it, so check that the value took effect.
     return fieldsOf(run.value).some((field) => field.path === path && field.value === each);
   };
   if (typeof value !== 'number')
@@ -120,7 +120,7 @@ export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: 
   const below = ROUND.filter((each) => each < value / 1.2)
     .slice(-PROPOSED_MAX)
     .filter(isValid);
-  // An election takes up to two timeouts, and must end within the run.
+  // The election timeout is capped, since an election takes up to two timeouts and must end within the run.
   const most = /raft\.(electionTicks|tickUs)$/.test(path) ? 5 * value : Infinity;
   const above = ROUND.filter((each) => each > least && each <= most)
     .slice(0, PROPOSED_MAX)
@@ -129,7 +129,7 @@ export function proposedValues(scenario: ScenarioDoc, { path, value, setting }: 
   return [...lower, value, ...above].slice(0, PROPOSED_MAX).map((each) => fieldText(path, each));
 }
 
-/** The fields that have every word, the best first. `nameOf` gives the page's own name of a field, or ''. */
+/** Returns the fields that match every word of the query, best first. `nameOf` gives the page's own name of a field, or ''. */
 export function searchFields(
   fields: readonly Field[],
   query: string,
@@ -145,7 +145,10 @@ export function searchFields(
   return fields.filter((field) => rankOf(field) >= 0).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
-/** In a meaning: a word with a hyphen, dot or underscore in it, or a single word after its product, as in "PD: lease." */
+/**
+ * Matches a setting's real name in its description: a word with a hyphen, dot or underscore, or a single word after its product, as in "PD:
+ * lease."
+ */
 const REAL_NAMES =
   /\w[\w.]*[-_.][\w.-]*\w|(?<=(?:TiKV|PD|CDC|TiDB|client-go|RisingWave|YCSB): )\w+(?=[.,]| \()/g;
 
@@ -167,7 +170,10 @@ export function withPathHint(scenario: ScenarioDoc, assignments: readonly string
     : `${before}${name}: there is no such field (did you mean ${paths.slice(0, 3).join(' or ')}?)`;
 }
 
-/** The timeout that the last failure waits for, else what the run's design or its load depends on. */
+/**
+ * Returns the field that a user most likely wants to vary: the timeout that the last failure waits for, or else one that the run's design
+ * or load depends on.
+ */
 export function likelyField({ commands }: ScenarioDoc, fields: readonly Field[]): Field {
   const failure = commands.findLast((each) => each.do === 'kill' || each.do === 'pause');
   const timeout = failure && (isOfCapture(failure) ? '.sessionTtlUs' : '.electionTicks');

@@ -4,13 +4,16 @@ import type { PointNote } from '../../model/words/point.ts';
 import type { ScenarioDoc } from '../document/document.ts';
 import type { VaryPlan } from './plan.ts';
 
-/** The least that TiCDC accepts (tiflow: pkg/config/replica_config.go, tiflow: pkg/config/server_config.go). */
+/**
+ * The shortest syncpoint interval and session TTL that TiCDC accepts (tiflow: pkg/config/replica_config.go, tiflow:
+ * pkg/config/server_config.go).
+ */
 const SYNCPOINT_MIN_US = 30 * US_PER_S;
 const SESSION_TTL_MIN_US = 5 * US_PER_S;
 
 const ownRuns = ({ points }: VaryPlan) => points.flatMap(({ line, run }) => (line === 'own' ? run : []));
 
-/** What a reader must know of a trade-off, whatever its runs measure. */
+/** Returns the caveats of a trade-off that follow from its plan, whatever its runs measure. */
 export function notesOn(plan: VaryPlan): PointNote[] {
   const runs = ownRuns(plan);
   const varies = (name: string) => plan.over.some((path) => path.endsWith(name));
@@ -34,7 +37,7 @@ export function notesOn(plan: VaryPlan): PointNote[] {
   return notes;
 }
 
-/** The parameters of sink URIs that are varied in vain. */
+/** Returns the sink URI parameters that are varied, but have no effect. */
 function ignoredIn(runs: readonly ScenarioDoc[]): string[] {
   const sinks = runs.map(({ cluster, commands }) =>
     [...cluster.changefeeds, ...commands].flatMap((each) => ('sink' in each ? (each.sink ?? []) : [])),
@@ -44,7 +47,7 @@ function ignoredIn(runs: readonly ScenarioDoc[]): string[] {
   ];
 }
 
-/** The fixed throttle of a workload whose threads are varied; null if there is none. */
+/** Returns the fixed rate limit of a YCSB workload whose thread count is varied; null if there is none. */
 function throttleOf(plan: VaryPlan): number | null {
   const [first, second] = ownRuns(plan);
   for (const [i, spec] of first?.workload.entries() ?? []) {

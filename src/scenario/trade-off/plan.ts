@@ -22,24 +22,24 @@ import { setWithLease, withPathHint } from './fields.ts';
 import { readFigures, readLists, type ValueList, type VaryRequest } from './request.ts';
 import { isTestWrite } from '../document/test-write.ts';
 
-/** The runs of a trade-off, all of them checked. */
+/** The plan of a trade-off: its points and their runs, all validated. */
 export interface VaryPlan {
   readonly scenario: string;
   readonly request: VaryRequest;
   readonly dial: DialId | null;
   readonly over: readonly string[];
-  /** For the chart's axis: numbers ascend, however they were given. */
+  /** The values for the chart's axis. Numbers are sorted ascending, however they were given. */
   readonly values: readonly string[];
-  /** About lists that may have been misread, and about the sinks and filters of the runs. */
+  /** Warnings about value lists that may have been misread, and about the sinks and filters of the runs. */
   readonly warnings: readonly PointNote[];
   /** Whether the leader lease of some run had to follow a shorter election timeout. */
   readonly shortensLease: boolean;
   readonly figures: FigurePair;
-  /** What the line `baseline` is. With `scopes`, it is another streaming cluster of the same run. */
+  /** Where the `baseline` curve comes from. With `scopes`, it is another streaming cluster of the same run. */
   readonly against: 'flags' | 'dial' | 'design' | 'scopes' | 'clicks' | null;
-  /** By value as given, then by line. */
+  /** The points, ordered by value as given, then by curve. */
   readonly points: readonly PlannedPoint[];
-  /** Each once. Points share a run where the value does not apply to their line. */
+  /** The distinct runs. Points share a run if the value does not affect their curve. */
   readonly runs: readonly ScenarioDoc[];
 }
 
@@ -48,20 +48,20 @@ export interface PlannedPoint {
   readonly line: PointLine;
   /** One of the plan's `runs`. */
   readonly run: ScenarioDoc;
-  /** The index of its streaming cluster; 0 without any. */
+  /** The index of the point's streaming cluster; 0 without any. */
   readonly stream: number;
-  /** The indexes of the visitor's commands in its run. */
+  /** The indexes of the visitor's commands in the point's run. */
   readonly clicks: readonly number[];
 }
 
-/** The scenario with each value. */
+/** One copy of the scenario for each value of the varied fields. */
 interface Varied extends Pick<VaryPlan, 'warnings' | 'shortensLease'> {
   readonly over: readonly string[];
   readonly values: readonly string[];
   readonly runs: readonly ScenarioDoc[];
 }
 
-/** Fails with one line that names the culprit. `clicks` are the indexes of the visitor's commands. */
+/** Plans the runs of a trade-off, or fails with one line that names the bad input. `clicks` are the indexes of the visitor's commands. */
 export function planVary(
   scenario: ScenarioDoc,
   clicks: readonly number[],
@@ -122,7 +122,7 @@ function planOf(scenario: ScenarioDoc, clicks: readonly number[], request: VaryR
   });
 }
 
-/** What `raftide run` would say of these documents, each once. */
+/** Returns the distinct warnings that `raftide run` would print for these documents. */
 function runWarnings(runs: readonly ScenarioDoc[]): PointNote[] {
   const all = runs.flatMap((run) => {
     const executed = run.commands.filter(({ at }) => at <= run.untilUs).length;
@@ -131,7 +131,7 @@ function runWarnings(runs: readonly ScenarioDoc[]): PointNote[] {
   return [...new Set(all)].map((about) => ({ is: 'runWarning', about }));
 }
 
-/** Values that are not all numbers, times or sizes keep their order. */
+/** Sorts values ascending if they are all numbers, times or sizes, and otherwise keeps their order. */
 function ascending(values: readonly string[]): readonly string[] {
   const amountOf = (value: string) =>
     Number(value) || (parseDuration(value) ?? parseSize(value) ?? Number(value));
@@ -151,7 +151,10 @@ function overLists(scenario: ScenarioDoc, over: readonly string[]): Result<Varie
   );
 }
 
-/** Commands that were added keep their moments, and are not counted in the dial's paths. */
+/**
+ * Builds the runs of a story's dial. Commands that a visitor added keep their times, and do not count in the command indexes of the dial's
+ * paths.
+ */
 function overDial(scenario: ScenarioDoc, { over, values, textsOf, prepare }: Dial): Result<Varied> {
   const { commands } = must(libraryDoc(scenario.id), 'the story of a dial');
   const added = scenario.commands.filter(isNotIn(commands));
@@ -191,7 +194,7 @@ function withValues(
   return ok({ over, values, runs, shortensLease, warnings: lists.flatMap(({ warning }) => warning ?? []) });
 }
 
-/** Tells the visitor's commands from the script's. A command still counts as the visitor's when the trade-off varies one of its fields. */
+/** Returns a test for whether a command is the visitor's. It still counts as the visitor's when the trade-off varies one of its fields. */
 function clickTest({ commands }: ScenarioDoc, clicks: readonly number[], own: ScenarioDoc) {
   const clicked = commands.filter((_, i) => clicks.includes(i));
   const changed = clicked.some(isNotIn(own.commands)) ? own.commands.filter(isNotIn(commands)) : [];
@@ -225,7 +228,7 @@ function othersOf(
       return { baseline: designBaseline(own) };
     case 'scopes':
       return { baseline: own };
-    // The load goes on just as long, and has the same test writes.
+    // The baseline drops the visitor's commands, but keeps `continueRun` and the test writes, so that its load is the same.
     case 'clicks':
       return {
         baseline: {
@@ -246,7 +249,7 @@ function withFlags(own: ScenarioDoc, flags: string): Result<{ baseline: Scenario
   return baseline.ok ? ok({ baseline: baseline.value }) : fail(`--against: ${baseline.error}`);
 }
 
-/** Here it is a whole run of its own, so it ends by the same rules. */
+/** Returns the baseline of the run's design. Here it is a whole run of its own, so it stops under the same conditions as that run. */
 function designBaseline(own: ScenarioDoc): ScenarioDoc | null {
   const design = designOf(own);
   const baseline = design && baselineOf(design, own);
@@ -262,7 +265,7 @@ function streamOf({ cluster: { streaming = [] } }: ScenarioDoc, isGlobal: boolea
   );
 }
 
-/** What a design is about, else what the last failure puts at stake. */
+/** Returns the two metrics to plot by default: those of the run's design, or else those that its last failure affects. */
 export function usualFigures(scenario: ScenarioDoc): FigurePair {
   const design = designOf(scenario);
   const failure = scenario.commands.findLast((each) => ['kill', 'pause', 'fault'].includes(each.do));
@@ -273,7 +276,7 @@ export function usualFigures(scenario: ScenarioDoc): FigurePair {
   return [failure === undefined ? 'writeP50Ms' : 'withoutServiceMs', second];
 }
 
-/** As in a link: `own:5ms`. */
+/** Returns a point's name as in a link, such as `own:5ms`. */
 export function nameOfPoint({ line, value }: Pick<PlannedPoint, 'line' | 'value'>): string {
   return `${line}:${value}`;
 }

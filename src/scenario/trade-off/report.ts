@@ -18,7 +18,7 @@ export interface VaryReport {
   readonly scenario: string;
   readonly over: readonly string[];
   readonly points: readonly VaryPoint[];
-  /** About a doubtful list, sink or filter. Absent if there is none. */
+  /** Warnings about a doubtful value list, sink or filter; absent if there are none. */
   readonly warnings?: readonly string[];
 }
 
@@ -26,11 +26,11 @@ export interface VaryPoint extends Omit<PointResult, 'why'> {
   readonly value: string;
   readonly line: PointLine;
   readonly why: string | null;
-  /** Null for a document that is too large for a link. */
+  /** The link to the point's run; null if the document is too large for a link. */
   readonly link: string | null;
 }
 
-/** One for each of a plan's runs; null until it has finished. */
+/** The results of a plan's runs, in their order; an entry is null until its run has finished. */
 export type PointAnswers = readonly (PointAnswer | null)[];
 
 export function resultOfPoint(
@@ -45,7 +45,10 @@ export function resultOfPoint(
     : result;
 }
 
-/** Without raw keys, RawKV's delays apply only to values of the document's own, which puts a dent in the curve. */
+/**
+ * True if a point escapes RawKV's delays while others on its curve do not. Without raw keys the delays apply only to non-default values,
+ * which puts a dent in the curve.
+ */
 function skipsDefault({ points }: VaryPlan, { run, line }: PlannedPoint): boolean {
   const own = rawDelaysOf(run);
   const others = points.filter((other) => other.line === line).map((other) => rawDelaysOf(other.run));
@@ -57,7 +60,7 @@ function skipsDefault({ points }: VaryPlan, { run, line }: PlannedPoint): boolea
   );
 }
 
-/** Links begin with `base`. */
+/** Builds the report of a trade-off. Its links begin with `base`. */
 export async function varyReport(
   plan: VaryPlan,
   answers: PointAnswers,
@@ -104,7 +107,7 @@ export function varyCsv({ points }: VaryReport): string {
     .join('');
 }
 
-/** An apostrophe keeps a spreadsheet from taking text for a formula. */
+/** Escapes a CSV cell. A leading apostrophe keeps a spreadsheet from treating text as a formula. */
 function csvCell(cell: string | number | null): string {
   const plain = String(cell ?? '');
   const text = /^[=+\-@\t\r]/.test(plain) && Number.isNaN(Number(plain)) ? `'${plain}` : plain;

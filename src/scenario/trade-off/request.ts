@@ -8,9 +8,9 @@ import { shellWord, splitWords } from '../document/variant.ts';
 import { didYouMean } from '../nearest.ts';
 import { fieldText, isTime } from './fields.ts';
 
-/** What to vary, in the words of `raftide vary`. */
+/** A request for a trade-off, as given by the flags of `raftide vary`. */
 export interface VaryRequest {
-  /** Lists such as `workload.threads=1,2,4`, which move together. Without any, it is the story's dial. */
+  /** Value lists such as `workload.threads=1,2,4`, which are varied together. Without any, the story's predefined dial is used. */
   readonly over: readonly string[];
   readonly against?: string | undefined;
   readonly figures?: string | undefined;
@@ -20,13 +20,13 @@ export interface VaryRequest {
 export interface ValueList {
   readonly path: string;
   readonly values: readonly string[];
-  /** Says how the list was read, where it may have been meant otherwise. */
+  /** A warning that says how the list was parsed, if it may have been meant otherwise. */
   readonly warning?: PointNote | undefined;
 }
 
 const VALUES_MAX = 12;
 
-/** Reads the flags of a link's `vary`. */
+/** Parses the flags in a link's `vary` parameter. */
 export function parseVary(text: string): Result<VaryRequest> {
   const words = splitWords(text);
   if (!words.ok) return words;
@@ -83,7 +83,7 @@ export function readLists(over: readonly string[]): Result<readonly ValueList[]>
   return ok(lists);
 }
 
-/** `1,2,5ms` begins with microseconds, and `256, 16,384` has three values. */
+/** Returns a warning for a list that may be misread: `1,2,5ms` begins with microseconds, and `256, 16,384` has three values. */
 function warningAbout(path: string, typed: readonly string[]): PointNote | undefined {
   const lacksUnit = (value: string) => isTime(path) && Number(value) > 0;
   const about = typed
@@ -94,7 +94,7 @@ function warningAbout(path: string, typed: readonly string[]): PointNote | undef
   return typed.some(lacksUnit) && typed.some(hasUnit) ? { is: 'mixedUnits', about } : undefined;
 }
 
-/** A comma inside JSON belongs to its value. */
+/** Splits a list of values at commas, except those inside JSON. */
 function splitValues(text: string): string[] {
   const values = [''];
   let depth = 0;

@@ -19,7 +19,7 @@ export interface AppendWorkload {
   readonly appendPercent: number;
   /** After this many transactions each list gives way to the record after it, which keeps reads short. */
   readonly rotateAfter: number;
-  /** When it begins. */
+  /** When the workload begins. */
   readonly startAtUs: number;
   /** No transaction begins after this time; 0: no end. */
   readonly endAtUs: number;
@@ -58,7 +58,7 @@ export const appendSchema = section({
   id: name,
   threads: or(threads, DEFAULT_APPEND.threads),
   lists: or(whole(1, 1_000), DEFAULT_APPEND.lists),
-  // An element ends with the digit of its step.
+  // At most ten steps, because an appended element ends with its step's number as one digit.
   steps: or(whole(1, 10), DEFAULT_APPEND.steps),
   appendPercent: or(percent, DEFAULT_APPEND.appendPercent),
   rotateAfter: or(whole(10, 1_000), DEFAULT_APPEND.rotateAfter),

@@ -22,11 +22,11 @@ export interface BankWorkload {
   readonly accounts: number;
   /** The number of the first account. Absent: 0. */
   readonly firstAccount?: number;
-  /** Where it runs. Absent: upstream. The downstream cluster, `recovery`, takes writes only with `bdrMode`. */
+  /** The cluster in which the workload runs. Absent: upstream. The downstream cluster, `recovery`, takes writes only with `bdrMode`. */
   readonly cluster?: ClusterName;
   /** The balance of each account at the start. */
   readonly balance: number;
-  /** When it begins. */
+  /** When the workload begins. */
   readonly startAtUs: number;
   /** No transaction begins after this time; 0: no end. */
   readonly endAtUs: number;

@@ -16,7 +16,7 @@ export interface CounterWorkload {
   readonly threads: number;
   /** Keys of each thread. */
   readonly keys: number;
-  /** When it begins. */
+  /** When the workload begins. */
   readonly startAtUs: number;
   /** The mean pause of a thread between its operations. */
   readonly thinkUs: number;

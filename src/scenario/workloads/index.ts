@@ -21,7 +21,10 @@ import type { YcsbWorkload } from './ycsb.ts';
 import { endProblem } from './parts.ts';
 import type { Problem } from './parts.ts';
 
-/** The kinds of workload a document may name: one file each, a line in each list here. What they do is the client's. */
+/**
+ * The kinds of workload that a document may name. Each has its own file, and a line in each list here. The simulated client implements
+ * them.
+ */
 export type WorkloadSpec =
   | CounterWorkload
   | LocksWorkload
@@ -45,11 +48,11 @@ export const workloadSchema = v.variant('kind', [
   readsSchema,
 ]);
 
-/** What else has to be known of a kind; each spec goes only to the row of its own kind. */
+/** What is needed of a workload besides its schema: its defaults, its number of keys, and any validation problem. */
 interface KindRow {
-  /** What a sparse document leaves out. */
+  /** The default values, which a sparse document leaves out. */
   readonly defaults: object;
-  /** Keys it writes, of all threads together. */
+  /** The number of keys that the workload writes, in all threads together. */
   readonly keys: number;
   readonly problem: Problem | null;
 }

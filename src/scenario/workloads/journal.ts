@@ -23,19 +23,19 @@ export interface JournalWorkload {
   readonly id: string;
   /** Threads that work at once, each on one transaction at a time. */
   readonly threads: number;
-  /** Filter rules for the tables that it writes to, such as `bank.journal`. Absent: all. It never writes to the accounts. */
+  /** Filter rules for the tables that the workload writes to, such as `bank.journal`. Absent: all. It never writes to the accounts. */
   readonly tables?: readonly string[];
   /** Primary keys in use in each table. A row that is not there is inserted. */
   readonly rows: number;
   /** The percentage of writes to an existing row that delete it. The others update it. */
   readonly deletePercent: number;
-  /** When it begins. */
+  /** When the workload begins. */
   readonly startAtUs: number;
   /** No transaction begins after this time; 0: no end. */
   readonly endAtUs: number;
   /** Mean pause of a thread after each transaction. */
   readonly thinkUs: number;
-  /** How often it looks for schema changes. Until then it writes by the schema that it has. */
+  /** How often the workload looks for schema changes. Until then it writes by the schema that it has. */
   readonly reloadUs: number;
   /** For how many milliseconds others leave an optimistic transaction's locks alone. */
   readonly lockTtlMs: number;

@@ -13,7 +13,7 @@ export interface LocksWorkload {
   readonly threads: number;
   /** How many locks the threads compete for. Each is one key. */
   readonly locks: number;
-  /** When it begins. */
+  /** When the workload begins. */
   readonly startAtUs: number;
   /** No operation begins after this time; 0: no end. */
   readonly endAtUs: number;

@@ -14,7 +14,7 @@ export interface MixedWorkload {
   readonly threads: number;
   /** How many keys there are. They are spread evenly over the alphabet, and divided among the threads. */
   readonly keys: number;
-  /** When it begins. */
+  /** When the workload begins. */
   readonly startAtUs: number;
   /** No operation begins after this time; 0: no end. */
   readonly endAtUs: number;

@@ -1,12 +1,12 @@
 import { LIMITS } from '../document/limits.ts';
 import { whole } from '../document/schema-parts.ts';
 
-/** What the shapes of workloads are made of. */
+/** The schema of a workload's thread count. */
 export const threads = whole(1, LIMITS.threads);
 export const keys = whole(1, LIMITS.keys);
 export const valueBytes = whole(0, LIMITS.valueBytes);
 
-/** What the shape of a workload cannot say: a field, what was expected of it, and what stood there. */
+/** A validation error that a workload's schema cannot find: the field, what was expected, and its actual value. */
 export interface Problem {
   readonly field: string;
   readonly expected: string;

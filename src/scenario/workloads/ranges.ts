@@ -22,7 +22,7 @@ export interface RangesWorkload {
     /** The weight of gets in this range. */
     readonly gets: number;
   }[];
-  /** When it begins. */
+  /** When the workload begins. */
   readonly startAtUs: number;
   /** No operation begins after this time; 0: no end. */
   readonly endAtUs: number;

@@ -18,19 +18,19 @@ export interface ReadsWorkload extends ReadPolicy {
   readonly kind: 'reads';
   /** The workload's name. */
   readonly id: string;
-  /** The zone in which it runs. Absent: that of the other clients. */
+  /** The zone in which the reader runs. Absent: that of the other clients. */
   readonly az?: ZoneId;
-  /** The labels of the stores that `closest-replicas` counts as close. Absent: the stores of its zone. */
+  /** The labels of the stores that `closest-replicas` counts as close. Absent: the stores of the reader's zone. */
   readonly labels?: Labels;
   /** Accounts that are read at one timestamp; 0: all. */
   readonly keys: number;
-  /** The number of the first account that it reads. Absent: the bank's first. */
+  /** The number of the first account that the reader reads. Absent: the bank's first. */
   readonly firstAccount?: number;
-  /** How many accounts it chooses from. Absent: all up to the bank's last. */
+  /** How many accounts the reader chooses from. Absent: all up to the bank's last. */
   readonly accounts?: number;
   /** Threads that work at once, each on one read at a time. */
   readonly threads: number;
-  /** When it begins. */
+  /** When the workload begins. */
   readonly startAtUs: number;
   /** No read begins after this time; 0: no end. */
   readonly endAtUs: number;

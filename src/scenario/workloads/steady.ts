@@ -3,11 +3,14 @@ import type { ScenarioDoc } from '../document/document.ts';
 import type { WorkloadSpec } from './index.ts';
 import type { ReadsWorkload } from './reads.ts';
 
-/** The load of a continued run. */
+/** Chooses the workloads of a run that continues past its end. */
 
 const LIGHT = { id: 'light', threads: 4, startAtUs: 0, endAtUs: 0, thinkUs: 100 * US_PER_MS };
 
-/** The ids of the workloads that go on. A burst of writes, which lasts less than half as long as the longest, was part of the script. */
+/**
+ * Returns the ids of the workloads that go on in a continued run. A burst of writes, which lasts less than half as long as the longest,
+ * counts as part of the script.
+ */
 export function steadyWorkloadsOf(scenario: ScenarioDoc): string[] {
   const writers = scenario.workload.filter((spec) => !onlyReads(spec));
   const longestUs = Math.max(...writers.map(lengthUs));
@@ -29,7 +32,10 @@ function lengthUs(spec: WorkloadSpec): number {
   return 'endAtUs' in spec && spec.endAtUs > 0 ? spec.endAtUs - spec.startAtUs : Infinity;
 }
 
-/** For a document without a load: rows where it has tables, else raw keys in each of its first Regions. Null if it has a load. */
+/**
+ * Returns the light workload for a document without one: rows if it has tables, otherwise raw keys in each initial Region. Null if it has a
+ * workload.
+ */
 export function lightLoadOf({ workload, cluster }: ScenarioDoc): Exclude<WorkloadSpec, ReadsWorkload> | null {
   if (workload.length > 0) return null;
   if (cluster.tables !== undefined)

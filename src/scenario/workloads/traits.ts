@@ -5,7 +5,7 @@ import type { ReadsWorkload } from './reads.ts';
 
 /* What the engine asks of a workload. Separate from the schemas, which the engine does not load. */
 
-/** It goes on until the run ends. */
+/** True if the workload goes on until the run ends. */
 export function isEndless(spec: WorkloadSpec): boolean {
   return 'endAtUs' in spec && spec.endAtUs === 0 && !('operations' in spec && spec.operations > 0);
 }
@@ -14,12 +14,12 @@ export function runsUpstream(spec: WorkloadSpec): boolean {
   return spec.kind !== 'bank' || spec.cluster !== 'recovery';
 }
 
-/** It writes rows that have columns. */
+/** True if the workload writes table rows that have columns. */
 export function writesRows({ kind }: WorkloadSpec): boolean {
   return kind === 'bank' || kind === 'journal';
 }
 
-/** Its plain puts go to keys that are named after its threads, as locks are. */
+/** True if the workload's plain puts go to keys that are named after its threads, as those of the `locks` workload are. */
 export function putsThreadKeys({ kind }: WorkloadSpec): boolean {
   return kind === 'counter' || kind === 'mixed';
 }
@@ -40,7 +40,7 @@ export function hasTransactions({ workload }: Workloads): boolean {
   return !workload.every(writesRawKeys);
 }
 
-/** Some transaction of the document may take a pessimistic lock. */
+/** True if some transaction of the document may take a pessimistic lock. */
 export function hasPessimisticTxns({
   workload,
   commands,
@@ -55,12 +55,12 @@ export function hasReaders({ workload }: Workloads): boolean {
   return workload.some(({ kind }) => kind === 'reads');
 }
 
-/** The workloads that share the ordinary clients. */
+/** Returns the workloads other than readers, which share the ordinary clients. */
 export function withoutReaders({ workload }: Workloads): Exclude<WorkloadSpec, ReadsWorkload>[] {
   return workload.filter((spec) => spec.kind !== 'reads');
 }
 
-/** The one that readers read. */
+/** Returns the first upstream bank workload, which is the one that readers read. */
 export function firstBank({ workload }: Workloads): BankWorkload | undefined {
   return workload.filter((spec) => spec.kind === 'bank').find(runsUpstream);
 }

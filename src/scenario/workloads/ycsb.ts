@@ -11,8 +11,8 @@ export interface YcsbWorkload {
   /** The workload's name. */
   readonly id: string;
   /**
-   * Which of YCSB's workloads it runs. `a`: 50 % reads, and updates. `b`: 95 % reads, and updates. `c`: only reads. `d`: 95 %
-   * reads, and inserts. `f`: 50 % reads, and read-modify-writes.
+   * Which of YCSB's workloads is run. `a`: 50 % reads, and updates. `b`: 95 % reads, and updates. `c`: only reads. `d`: 95 % reads, and
+   * inserts. `f`: 50 % reads, and read-modify-writes.
    */
   readonly mix: 'a' | 'b' | 'c' | 'd' | 'f';
   /** Threads that work at once, each on one operation at a time. YCSB: `threadcount`. */
@@ -23,7 +23,7 @@ export interface YcsbWorkload {
   readonly fields: number;
   /** The size of each field. YCSB: `fieldlength`. */
   readonly fieldBytes: number;
-  /** When it begins. */
+  /** When the workload begins. */
   readonly startAtUs: number;
   /** Operations of all threads together, after the records are loaded; 0: no end. YCSB: `operationcount`. */
   readonly operations: number;
@@ -38,7 +38,7 @@ export interface YcsbWorkload {
   readonly arrivals: 'even' | 'random';
 }
 
-/** Records of ten fields of 100 bytes, 1000 of them: what YCSB ships. */
+/** The defaults of a YCSB workload. As in YCSB itself, there are 1000 records of ten fields of 100 bytes. */
 export const DEFAULT_YCSB = {
   mix: 'a',
   threads: 16,

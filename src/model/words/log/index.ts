@@ -15,7 +15,7 @@ import { targetLines } from './target.ts';
 import { txnLines } from './txn.ts';
 import { streamLines } from './streaming.ts';
 
-/** English for every kind of event. */
+/** The English log line for every kind of trace event. */
 export const englishLines: LinesFor<TraceKind> = {
   ...processLines,
   ...raftLines,

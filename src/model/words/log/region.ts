@@ -19,7 +19,7 @@ export const regionLines: LinesFor<RegionEvent['kind']> = {
     `Region ${region}: store ${store} rolls the merge into Region ${target} back and takes writes again`,
 };
 
-/** Followed by the range. */
+/** The log's phrase for each change of a Region. The Region's range follows it. */
 const CHANGES: Readonly<Record<RegionChange, string>> = {
   bootstrap: 'bootstraps it as',
   split: 'applies the split: it keeps',

@@ -56,7 +56,7 @@ export const txnLines: LinesFor<TxnEvent['kind']> = {
     `Region ${region}: store ${store} refuses request ${request}: ${error}`,
 };
 
-/** What became of the transaction of a lock. */
+/** Describes the outcome of a lock's transaction: rolled back, or committed at a timestamp. */
 export function fate(commitTs: Ts): string {
   return commitTs === TS_ZERO ? 'was rolled back' : `committed at ${formatTs(commitTs)}`;
 }

@@ -5,7 +5,7 @@ import type { Ts } from '../../ts.ts';
 import { formatTs } from '../../ts.ts';
 import type { StatementOf, WordsFor } from '../statement.ts';
 
-/** What checks of change capture find. `request` names a subscription. */
+/** Messages for the violations that the checks of change data capture find. `request` identifies a subscription. */
 export type CaptureViolations = {
   'resolved-ts-safety.late-write': [
     region: RegionId,
@@ -39,7 +39,7 @@ export type CaptureViolations = {
     state: SubscriptionState,
   ];
 
-  /** `agreedAt` −1: never. */
+  /** `agreedAt` is −1 if a majority never agreed. */
   'resolved-ts-quorum.no-majority': [
     region: RegionId,
     store: StoreId,
@@ -99,7 +99,7 @@ export type CaptureViolations = {
     safePoint: Ts,
   ];
 
-  /** `more` keys besides the first differ, too. */
+  /** `more` is the number of other keys that also differ. */
   'downstream-equality.not-restored': [backupTs: Ts, key: string, ts: Ts];
   'store-id.outdated': [region: RegionId, capture: ProcessId, gone: ProcessId, store: StoreId];
   'no-loop.came-back': [key: string, copiedTs: Ts, ts: Ts];
@@ -111,7 +111,7 @@ export type CaptureViolations = {
   'watermark-order.went-back': [changefeed: ChangefeedId, watermark: string, before: Ts, now: Ts];
   'point-in-time.schema': [upstreamTs: Ts, verb: string, table: string, ts: Ts];
   'point-in-time.differs': [upstreamTs: Ts, key: string, more: number];
-  /** `more` keys besides the first are missing, too. */
+  /** `more` is the number of other keys that are also missing. */
   'target-completeness.lacks': [changefeed: ChangefeedId, checkpoint: Ts, key: string, ts: Ts, more: number];
   'checkpoint-soundness.lacks': [
     changefeed: ChangefeedId,
@@ -141,7 +141,7 @@ export type SubscriptionStates = {
   'subscription.resolved': [ts: Ts];
 };
 
-/** What the downstream cluster shows instead of a change. */
+/** Messages for what the downstream cluster has instead of an expected change. */
 export type InsteadSentences = {
   'instead.nothing': [];
   'instead.unknown-value': [];

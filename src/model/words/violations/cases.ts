@@ -2,16 +2,16 @@ import type { ViolationStatement } from './index.ts';
 
 type ViolationId = ViolationStatement[0];
 
-/** A lookup: with `Extract`, the compiler tests every kind of violation at each row. */
+/** The violation statements by id. It is a lookup because with `Extract` the compiler would test every kind of violation at each row. */
 type ViolationsById = { [Says in ViolationStatement as Says[0]]: Says };
 
-/** One row of a table that gives something for some kinds of violation. */
+/** One row of a lookup table that maps some kinds of violation to a value. */
 export interface Case<T> {
   readonly ids: readonly ViolationId[];
   readonly answer: (says: never) => T;
 }
 
-/** `answer` sees the parameters that the violations named in `ids` have. */
+/** Builds a table row for the violations in `ids`. `answer` receives such a violation with its parameter types. */
 export function when<Id extends ViolationId, T>(
   ids: readonly Id[],
   answer: (says: ViolationsById[Id]) => T,

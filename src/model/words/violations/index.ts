@@ -23,7 +23,7 @@ import type { FloorSentences, WriteViolations } from './writes.ts';
 import { streamViolations } from './streaming.ts';
 import type { StreamViolations } from './streaming.ts';
 
-/** What checks find. A sentence is named after its check. */
+/** Messages for the violations that checks find. Each message id begins with the id of its check. */
 export type Violations = RaftViolations &
   RegionViolations &
   WriteViolations &
@@ -35,7 +35,7 @@ export type Violations = RaftViolations &
   CaptureViolations;
 export type ViolationStatement = StatementOf<Violations>;
 
-/** With the parts that they are made of. */
+/** The violation messages, together with the messages nested in them. */
 export type ViolationSentences = Violations &
   EpochRules &
   FloorSentences &

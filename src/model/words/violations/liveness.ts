@@ -1,7 +1,7 @@
 import type { RegionId } from '../../ids.ts';
 import type { WordsFor } from '../statement.ts';
 
-/** What is stuck in a run that has to recover. */
+/** Messages for what is stuck in a run that is required to recover. */
 export type LivenessViolations = {
   'not-drained.unhealed': [what: string];
   'not-drained.region': [region: RegionId];

@@ -1,7 +1,7 @@
 import type { PeerId, ProcessId, RegionId, StoreId } from '../../ids.ts';
 import type { WordsFor } from '../statement.ts';
 
-/** What checks of raft find. `entry` is an index of the log. */
+/** Messages for the violations that the Raft checks find. `entry` is a log index. */
 export type RaftViolations = {
   /** `panic` is what the process logs when it gives up. */
   'log-kept': [process: ProcessId, panic: string];
@@ -18,7 +18,7 @@ export type RaftViolations = {
 
   'log-matching.gap': [region: RegionId, store: StoreId, entry: number, before: number];
   'log-matching.other-command': [region: RegionId, store: StoreId, entry: number, term: number];
-  /** `before` is the term of the entry before it, `elsewhere` that in other logs. */
+  /** `before` is the term of the preceding entry in this log, and `elsewhere` its term in other logs. */
   'log-matching.other-past': [
     region: RegionId,
     store: StoreId,

@@ -2,7 +2,7 @@ import type { RegionChange } from '../../events/region.ts';
 import type { ClusterName, RegionId, StoreId } from '../../ids.ts';
 import type { StatementOf, WordsFor } from '../statement.ts';
 
-/** What checks of Regions find. `keys` is a range such as `[a, m)`, an epoch `version/confVer`. */
+/** Messages for the violations that the Region checks find. `keys` is a range such as `[a, m)`, and an epoch is written `version/confVer`. */
 export type RegionViolations = {
   'range-partition.two-ranges': [
     region: RegionId,
@@ -67,7 +67,7 @@ export type RegionViolations = {
   'merge-rollback.both': [region: RegionId, entry: number, committed: StoreId, rolledBack: StoreId];
 };
 
-/** What an epoch should have done. */
+/** Messages for how a Region's epoch should have changed. */
 export type EpochRules = {
   'epoch.split': [];
   'epoch.change-of-peers': [];

@@ -6,7 +6,7 @@ import type { WordsFor } from '../statement.ts';
 type Misplaced = [changefeed: ChangefeedId, key: string, ts: Ts, verb: string, table: string, jobTs: Ts];
 type Uncovered = [changefeed: ChangefeedId, ts: Ts, table: string, id: number];
 
-/** What goes wrong when schemas change. */
+/** Messages for the violations that the checks of schema changes find. */
 export type SchemaViolations = {
   'ddl-order.row-early': Misplaced;
   'ddl-order.row-late': Misplaced;

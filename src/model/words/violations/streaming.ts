@@ -1,7 +1,7 @@
 import { formatDuration } from '../../time.ts';
 import type { WordsFor } from '../statement.ts';
 
-/** What the checks of streaming clusters find. */
+/** Messages for the violations that the checks of streaming clusters find. */
 export type StreamViolations = {
   'stream-content.differs': [stream: string, view: string, epoch: number, rows: number, expected: number];
   'stream-content.two-positions': [stream: string, view: string, epoch: number, table: string];

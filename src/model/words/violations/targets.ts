@@ -5,7 +5,7 @@ import type { Ts } from '../../ts.ts';
 import { formatTs } from '../../ts.ts';
 import type { StatementOf, WordsFor } from '../statement.ts';
 
-/** What is found in the bytes that a queue, a bucket or a database received. */
+/** Messages for violations found in the bytes that a queue, a bucket or a database received. */
 export type TargetViolations = {
   'target-contents.unreadable': [changefeed: ChangefeedId, server: ProcessId];
   'target-contents.untrue': [
@@ -41,7 +41,7 @@ type MistakeSentences = {
   'mistake.old-value': [];
 };
 
-/** Each ends a sentence about a key. */
+/** Messages for what caused a key to be wrong in a target. Each ends a sentence about that key. */
 type CulpritSentences = {
   'culprit.none': [];
   'culprit.truncated': [];

@@ -5,7 +5,7 @@ import { formatTs, TS_ZERO } from '../../ts.ts';
 import { quoted } from '../formats.ts';
 import type { WordsFor } from '../statement.ts';
 
-/** What checks of transactions find. */
+/** Messages for the violations that the transaction checks find. */
 export type TxnViolations = {
   'txn-atomicity.half': [
     cluster: ClusterName,
@@ -23,7 +23,7 @@ export type TxnViolations = {
 
   'snapshot-isolation.lost-update': [key: string, startTs: Ts, ts: Ts, otherStartTs: Ts, otherTs: Ts];
   'snapshot-isolation.past-changed': [key: string, ts: Ts, reader: ProcessId, readTs: Ts];
-  /** `ts` 0: no version was committed by then. */
+  /** `ts` is 0 if no version was committed by the start ts. */
   'snapshot-isolation.wrong-version': [
     client: ProcessId,
     key: string,

@@ -6,7 +6,7 @@ import { formatTs } from '../../ts.ts';
 import { quoted } from '../formats.ts';
 import type { StatementOf, WordsFor } from '../statement.ts';
 
-/** What checks of timestamps and of operations on keys find. A value is shortened; null: there is none. */
+/** Messages for the violations that the checks of timestamps and key operations find. Values are truncated, and null means no value. */
 export type WriteViolations = {
   'tso-monotonic.granted-again': [pd: ProcessId, to: ProcessId, from: Ts, before: ProcessId, last: Ts];
   'tso-single-issuer.deposed': [pd: ProcessId, to: ProcessId, elected: ProcessId];
@@ -20,7 +20,7 @@ export type WriteViolations = {
   'stamped-under-leadership.earlier-term': [...StampedWrite, stampedIn: number];
   'region-max-ts.clock-behind': [region: RegionId, store: StoreId, clock: Ts, key: string, written: Ts];
 
-  /** `store` 0: told to the client. */
+  /** `store` is 0 if the timestamp is the one that was returned to the client. */
   'causality.earlier': [key: string, ts: Ts, store: StoreId, acknowledged: Ts];
   'read-your-writes.never-written': [key: string, client: ProcessId, value: string | null];
   'read-your-writes.older': [
@@ -36,13 +36,13 @@ export type WriteViolations = {
   'scan-sees-writes.never-held': [client: ProcessId, key: string];
   'scan-sees-writes.left-out': [client: ProcessId, key: string];
 
-  /** `others` were open at the same time. */
+  /** `others` is the number of operations that were open at the same time. */
   'linearizability.read': [key: string, client: ProcessId, value: string | null, others: number];
   'linearizability.swapped': [key: string, value: string | null, others: number];
   'linearizability.not-swapped': [key: string, value: string | null, seen: string | null, others: number];
   'linearizability.acknowledged': [key: string, op: ClientOp, others: number];
 
-  /** `same` is 1 where both write one value. */
+  /** `same` is 1 if both entries write the same value. */
   'version-uniqueness.twice': [
     key: string,
     ts: Ts,
@@ -68,7 +68,7 @@ export type WriteViolations = {
 
 type StampedWrite = [region: RegionId, key: string, ts: Ts, store: StoreId, term: number];
 
-/** What a store's next timestamp must be above. */
+/** Messages for the lower bound that a store's next timestamp must exceed. */
 export type FloorSentences = {
   'floor.handed-out': [ts: Ts];
   'floor.flushed': [ts: Ts];

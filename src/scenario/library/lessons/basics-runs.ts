@@ -3,7 +3,7 @@ import { at, DRILL_LOAD } from '../drill.ts';
 import { scenarioOf } from '../story.ts';
 import { IDLE_READER } from './basics-turns.ts';
 
-/** Every story with an election or a merge has a complication. These two runs have none. */
+/** The shared settings of two plain runs, an election and a merge. Every story with either has a complication. */
 const PLAIN = {
   config: WATCHABLE_CONFIG,
   untilUs: at(8),

@@ -9,12 +9,12 @@ import { killSwitch, type Switch } from './switches.ts';
 type Turn = Pick<Stop, 'switches' | 'answers'>;
 
 const STORES = [1, 2, 3];
-/** A phone has no room for more columns. */
+/** The most Regions that the reader can make, since a phone has no room for more columns. */
 const REGIONS_MAX = 4;
-/** At full speed, a write would time out and an election pass before their sentences are read. */
+/** Slower playback speeds for some answers. At full speed, a write would time out and an election end before their sentences are read. */
 const RATES = { write: 0.05, election: 0.3 };
 
-/** A continued run without a load would get writers, which the scene does not draw. */
+/** A nearly idle read workload. Without any workload, a continued run would get writers, which the scene does not draw. */
 export const IDLE_READER = {
   ...DRILL_LOAD,
   threads: 1,
@@ -136,7 +136,10 @@ export const REGION_TURN: Turn = {
   ),
 };
 
-/** One change at a time, so that each press acts on the Regions that the reader sees. */
+/**
+ * Builds a button for a PD operator. It is disabled while another change is running, so that each press acts on the Regions that the reader
+ * sees.
+ */
 function operator(label: string, on: (regions: readonly RegionRow[]) => readonly Action[]): Switch {
   return { label, does: (frame) => (isSettled(frame) ? on(frame.regions) : []) };
 }

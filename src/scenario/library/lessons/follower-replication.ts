@@ -2,7 +2,7 @@ import { answers } from './answer.ts';
 import { at, PICTURE_ALONE, type PathStep } from './step.ts';
 import { killSwitch } from './switches.ts';
 
-/** Few writes keep a step quick to open, and large ones keep its ribbons wide. */
+/** The lessons' workload. Few writes keep a step quick to open, and large ones keep the picture's traffic ribbons wide. */
 const LIGHT = { threads: 1, thinkUs: 50_000, valueBytes: 20_000 };
 
 const AGENTS = answers(
@@ -31,7 +31,7 @@ const AGENTS = answers(
       peers.some(({ store, note }) => store === id && note === 'relaying'),
     );
     const [first, second] = agents;
-    // A zone is still changing its agent.
+    // No answer is shown while a zone is still changing its relay agent.
     if (first === undefined || first.az === second?.az || 2 * agents.length !== paired.length) return null;
     const figures = { leader: leader.id, first: first.id };
     return second === undefined

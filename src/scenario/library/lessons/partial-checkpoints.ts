@@ -4,7 +4,7 @@ import { answers } from './answer.ts';
 import { at, PICTURE_ALONE, type PathStep } from './step.ts';
 import type { Switch } from './switches.ts';
 
-/** Slower than in the story, so that a press shows within an epoch or two. */
+/** The cost of a row in a slowed view. It is higher than in the story, so that a press shows within an epoch or two. */
 const SLOW_ROW_US = 500 * US_PER_MS;
 
 function slowSwitch(view: string): Switch {
@@ -16,7 +16,7 @@ function slowSwitch(view: string): Switch {
   };
 }
 
-/** A healthy view stays younger than this. */
+/** The age in seconds above which a view counts as stale. A healthy view stays below it. */
 const STALE_S = 3;
 
 const STALENESS = answers(

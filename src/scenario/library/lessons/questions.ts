@@ -1,6 +1,9 @@
 import type { PathId } from '../paths.ts';
 
-/** It is asked between two stops, over the picture of the first, and has no number. A step has at most one. */
+/**
+ * A quiz question of a lesson. It is asked between two stops, over the picture of the first, and has no stop number. A step has at most
+ * one.
+ */
 export interface Question {
   readonly path: PathId;
   /** The id of the stop that reveals the answer. */
@@ -8,13 +11,13 @@ export interface Question {
   readonly asks: string;
   readonly points: string;
   readonly right: string;
-  /** The reply to a wrong option says why it tempts, and where it fails. */
+  /** The options, each with its reply. The reply to a wrong option says why it is tempting, and why it is wrong. */
   readonly options: Readonly<Record<string, readonly [option: string, reply: string]>>;
 }
 
 export type QuestionId = keyof typeof QUESTIONS;
 
-/** `tests/stories/questions.test.ts` judges each right option from its step's run. */
+/** The lessons' quiz questions. `tests/stories/questions.test.ts` checks each right option against its step's run. */
 export const QUESTIONS = {
   write: {
     path: 'basics',

@@ -10,7 +10,7 @@ import { answers } from './answer.ts';
 import type { Switch } from './switches.ts';
 
 const KEY = 'a';
-/** One way only: the store's clock stops, but PD still hears which Regions it leads. */
+/** Cuts only the link from PD to store 2: the store's clock stops, but PD still hears which Regions it leads. */
 const CUT = {
   do: 'fault',
   id: 'no-time',
@@ -19,17 +19,20 @@ const CUT = {
 } as const;
 const HEAL = { do: 'heal', id: CUT.id } as const;
 
-/** Parts the merged Region again, and stops store 2's clock. A clock that only lags would leave the reader too little time. */
+/**
+ * Commands that prepare the "Your turn" stop: they split the merged Region again, and stop store 2's clock. A clock that only lags would
+ * leave the reader too little time.
+ */
 export const BEFORE_TURN: readonly ScenarioCommand[] = [
   { at: ms(4_700), do: 'heal', id: 'late-2' },
   { at: ms(6_300), do: 'splitRegion', region: 2, key: 'm' },
   { at: ms(6_900), do: 'transferLeader', region: 3, store: 1 },
   { at: ms(7_200), ...CUT },
-  // These take the place of v1 and v2 in the picture, so that the reader begins with versions in order.
+  // These writes replace v1 and v2 in the picture, so that the reader begins with versions in order.
   ...[3, 4, 5].map((n) => ({ at: ms(9_000 + 20 * n), do: 'put', key: KEY, value: `v${n}` }) as const),
 ];
 
-/** A continued run without a load would get writers, which move the clocks and the max ts. One slow reader keeps them away. */
+/** One slow reader. Without any workload, a continued run would get writers, which move the clocks and the max ts. */
 const QUIET_LOAD: WorkloadSpec = {
   kind: 'ranges',
   id: 'reader',
@@ -41,7 +44,10 @@ const QUIET_LOAD: WorkloadSpec = {
   valueBytes: 32,
 };
 
-/** A broken connection would keep store 2's reports from PD too, so this keepalive lets a cut last ten minutes. */
+/**
+ * The run's settings for the "Your turn" stop. The long keepalive lets a cut last ten minutes, since a broken connection would block store
+ * 2's reports to PD too.
+ */
 export const TURN_SETUP = {
   untilUs: 10 * US_PER_S,
   workload: [QUIET_LOAD],
@@ -68,7 +74,7 @@ export const TIMESTAMP_SWITCHES: readonly Switch[] = [
   { label: 'Cut off store 2', offLabel: 'Reconnect store 2', on: [CUT], off: [HEAL] },
 ];
 
-/** Acts on the key's Region. PD sends its operators to the leader, so one that is cut off takes none. */
+/** Builds a button that acts on the key's Region. It is disabled while the leader is cut off, since PD sends its operators to the leader. */
 function operator(label: string, actionOn: (region: RegionRow, frame: Frame) => Action): Switch {
   return {
     label,

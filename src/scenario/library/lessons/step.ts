@@ -7,21 +7,21 @@ import type { Switch } from './switches.ts';
 
 /** A caption at which a lesson waits, with what its step shows there. */
 export interface Stop extends Beat {
-  /** They replace fields of the step's panes. */
+  /** Overrides fields of the step's `panes` at this stop. */
   readonly panes?: Panes;
-  /** The runs with and without this rule stand side by side, in the picture's place. */
+  /** A rule id. The runs with and without that rule are shown side by side, instead of the picture. */
   readonly pairOf?: string;
-  /** The scene of the writes shows how the run ends without this rule. */
+  /** A rule id. The picture of the writes shows how the run ends without that rule. */
   readonly without?: string;
-  /** This part of the way to it is so slow that messages are seen to travel. */
+  /** A time range before this stop that plays so slowly that messages can be seen to travel. */
   readonly slowMotion?: { readonly from: SimTime; readonly to: SimTime };
-  /** They make it a Your turn stop, which has a fixed moment and is the last of its step. */
+  /** The buttons that make this a "Your turn" stop, which has a fixed time and is the last of its step. */
   readonly switches?: readonly Switch[];
-  /** After a press, an answer replaces the caption for as long as it is true. */
+  /** The feedback after a button press. An answer replaces the caption for as long as it is true. */
   readonly answers?: Answers;
 }
 
-/** Replaces fields of each of a story's workloads. A picture needs fewer writes than a measurement. */
+/** Overrides fields of each of a story's workloads. A picture needs fewer writes than a measurement. */
 type Load = Partial<Record<'accounts' | 'threads' | 'thinkUs' | 'valueBytes' | 'endAtUs', number>>;
 
 export type PathStep = { readonly panes?: Panes; readonly stops: readonly Stop[] } & (
@@ -34,7 +34,7 @@ export type PathStep = { readonly panes?: Panes; readonly stops: readonly Stop[]
       readonly drops?: ScenarioCommand['do'];
     }
   | { readonly run: ScenarioDoc }
-  /** The rule's own story, with the rule off. */
+  /** A step that plays the story of a rule, with that rule switched off. */
   | { readonly rule: string }
 );
 

@@ -7,23 +7,23 @@ import type { ScenarioCommand } from '../../document/document.ts';
 
 type Commands = readonly ScenarioCommand[];
 
-/** A button of a Your turn stop. Its label names its next act. */
+/** A button of a lesson's "Your turn" stop. Its label says what the next press does. */
 export type Switch = { readonly label: string } & (Toggle | Push | Replay);
 
-/** Stays pressed until it is pressed again. */
+/** A button that stays pressed until it is pressed again. */
 interface Toggle {
-  /** Its label while it is pressed. */
+  /** The button's label while it is pressed. */
   readonly offLabel: string;
   readonly on: readonly Action[];
   readonly off: readonly Action[];
 }
 
-/** Acts at each press. `past` has the commands so far. It is disabled while it has no actions. */
+/** A button that acts at each press, and is disabled while `does` returns no actions. `past` has the commands so far. */
 interface Push {
   readonly does: (frame: Frame, past: Commands) => readonly Action[];
 }
 
-/** Plays again from the stop, with these commands ahead. It is for a choice that cannot be taken back, such as a disaster. */
+/** A button that replays the run from the stop with these commands. It is for a choice that cannot be undone, such as a disaster. */
 interface Replay {
   readonly replays: Commands;
 }
@@ -41,7 +41,10 @@ export function labelsOf(each: Switch): string[] {
   return 'on' in each ? [each.label, each.offLabel] : [each.label];
 }
 
-/** The run's commands say whether a switch is pressed, so the two cannot disagree. Undefined for one that never stays pressed. */
+/**
+ * True if a button is pressed, as derived from the run's commands so that the two cannot disagree. Undefined for a button that never stays
+ * pressed.
+ */
 export function isPressed(each: Switch, commands: Commands, now: SimTime): boolean | undefined {
   if ('does' in each) return undefined;
   if ('replays' in each) return !each.replays.some(isNotIn(commands));

@@ -106,5 +106,5 @@ const run: ScenarioDoc = {
   beats: stops.map(beatOf),
 };
 
-/** The lesson behind Explain this screen. It plays on the first story's cluster. */
+/** The lesson that "Explain this screen" opens. It plays on the first story's cluster. */
 export const THIS_SCREEN = { run, stops };

@@ -2,7 +2,7 @@ import { at as us } from '../drill.ts';
 import { A_WRITES } from '../queue-parts.ts';
 import { at, PICTURE_ALONE, type PathStep } from './step.ts';
 
-/** TiCDC's last step. It tells its story sooner and with a smaller bank, so that it is quick to open. */
+/** The last step of the TiCDC path. It plays its story earlier and with a smaller bank, so that it is quick to open. */
 export const REPLAY: PathStep = {
   story: 'sql-sink',
   load: { accounts: 20, threads: 2, thinkUs: us(0.08), endAtUs: us(4.5) },

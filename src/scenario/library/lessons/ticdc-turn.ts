@@ -3,7 +3,7 @@ import { US_PER_S } from '../../../model/time.ts';
 import type { ScenarioCommand } from '../../document/document.ts';
 import { answers } from './answer.ts';
 
-/** The usual lag stays below this. */
+/** The lag in seconds above which the target counts as behind. The normal lag stays below it. */
 const LAG_S = 2;
 
 export const CAPTURE_ANSWERS = answers(

@@ -3,7 +3,7 @@ import { answers } from './answer.ts';
 import { at, PICTURE_ALONE, type PathStep } from './step.ts';
 import type { Switch } from './switches.ts';
 
-/** Long enough to see the damage before undo repairs it. */
+/** The delay from the disaster to the undo: long enough to see the damage before it is repaired. */
 const UNDO_AFTER_US = 800 * US_PER_MS;
 
 function disasterAt(seconds: number): Switch {
