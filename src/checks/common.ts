@@ -49,7 +49,7 @@ import { watermarkOrder } from './capture/watermark-order.ts';
 import { writeAvailability } from './timestamps/write-availability.ts';
 import { RECOVERY_CHECKS } from './recovery-demanded.ts';
 
-/** The checks of every run: one property, one file, one line here. */
+/** The checks that every run has. Each tests one guarantee, in one file. */
 export const COMMON_CHECKS: readonly CheckSpec[] = [
   electionSafety,
   logMatching,

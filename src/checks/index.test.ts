@@ -209,7 +209,8 @@ describe('the list of checks', () => {
       for (const check of checks) check.observe(record, (violation) => found.push(violation.says[0]));
     }
     expect(found).toEqual([]);
-    // Nothing splits, merges or campaigns here, and PD stays; see region-checks.test.ts. Nobody asks etcd, nor collects.
+    // These checks have nothing to judge. The trace has no split, merge, election or change of PD (see region-checks.test.ts), no request
+    // to etcd, and no GC.
     const idle = [
       'leader-calm',
       'write-availability',
@@ -223,11 +224,11 @@ describe('the list of checks', () => {
       'watermark-order',
       'store-id',
       'no-loop',
-      // See txn/pessimistic-checks.test.ts.
+      // These checks are tested in txn/pessimistic-checks.test.ts.
       'lock-exclusive',
       'deadlock-ends',
       'old-value',
-      // Nor does anybody demand a recovery; see tests/hunt/hangs.test.ts.
+      // This trace does not demand a recovery either; see tests/hunt/hangs.test.ts.
       'not-drained',
       'replicas-differ',
     ];

@@ -33,7 +33,7 @@ export const CHECKS: readonly CheckSpec[] = [
   ...TXN_CHECKS,
 ];
 
-/** In the order of {@link CHECKS}. Ids must exist. */
+/** Returns the checks with these ids, in the order of {@link CHECKS}. Throws on an unknown id. */
 export function checksNamed(ids: readonly string[]): readonly CheckSpec[] {
   for (const id of ids) {
     assert(

@@ -24,7 +24,10 @@ const REPLICAS_DIFFER = {
   noticeable: false,
 } as const satisfies CheckInfo;
 
-/** That something never happens leaves no record, so the engine waits and traces its verdict. */
+/**
+ * Reports that the cluster did not recover. An event that never happens leaves no trace record, so the engine waits and traces its own
+ * verdict, which this check reads.
+ */
 class Recovers extends CheckBase {
   constructor(private readonly info: CheckInfo) {
     super(info);

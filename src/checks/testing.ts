@@ -8,10 +8,10 @@ import { put } from '../model/words/statement.ts';
 import { Basis } from './basis/basis.ts';
 import type { Check, CheckSpec, Violation } from './check.ts';
 
-/** What may be said about a proposal besides the usual. */
+/** Optional fields that override the defaults of a proposed write. */
 type Details = Omit<Partial<EventOf<'raw.proposed'>>, 'ts'>;
 
-/** Writes a trace by hand: for tests of the checks. Each event is a queue item of its own unless told otherwise. */
+/** Builds a trace by hand, for tests of the checks. Each event is a queue item of its own, except inside `atOnce`. */
 export class TraceBuilder {
   readonly records: TraceRecord[] = [];
   private item = 0;
@@ -19,7 +19,7 @@ export class TraceBuilder {
   private nextRequest = 1_000_000;
   private readonly nextIndex = new Map<number, number>();
 
-  /** One more record, 1 ms after the one before unless it belongs to the same item. */
+  /** Adds a record, 1 ms after the previous one unless both belong to the same queue item. */
   add(event: TraceEvent, by = ''): this {
     if (!this.together) this.item++;
     const record = {
@@ -91,7 +91,7 @@ export class TraceBuilder {
     return this.add({ kind: 'raft.recovered', region, store, ...log });
   }
 
-  /** Boundaries are user keys, '' for an end of the key space. */
+  /** Adds an update of a Region on a store. The boundaries in `range` are user keys, with '' for either end of the key space. */
   region(
     region: number,
     store: number,
@@ -118,7 +118,7 @@ export class TraceBuilder {
     );
   }
 
-  /** `source` has applied up to `sourceIndex` where it is absorbed. */
+  /** Adds the commit of a merge of `source` into `region`, which requires the source to have applied up to `sourceIndex`. */
   merged(region: number, store: number, source: number, sourceIndex: number): this {
     return this.add({ kind: 'region.merge-committed', region, store, source, index: 40, sourceIndex });
   }
@@ -139,7 +139,7 @@ export class TraceBuilder {
     });
   }
 
-  /** A write that takes effect at once: proposed and applied on the same store. Region 1 upstream, 1001 downstream. */
+  /** Adds a write that takes effect at once: proposed and applied on the same store. The default Region is 1 upstream, and 1001 downstream. */
   write(key: string, ts: number, value: string | null = 'v', more: Details = {}): this {
     const cluster = more.cluster ?? 'upstream';
     const region = more.region ?? (cluster === 'upstream' ? 1 : 1001);
@@ -154,12 +154,12 @@ export class TraceBuilder {
     );
   }
 
-  /** A change arriving on the second cluster. */
+  /** Adds the downstream copy of an upstream change. */
   mirrored(key: string, ts: number, sourceTs: number, value: string | null = 'v'): this {
     return this.write(key, ts, value, { cluster: 'recovery', sourceTs: sourceTs as Ts });
   }
 
-  /** Locks, commits and rollbacks of a transaction that take effect at once. */
+  /** Returns the common fields of a transaction's lock, commit or rollback, at the Region's next log index. */
   private txnStep(more: {
     key: string;
     startTs: number;
@@ -198,7 +198,7 @@ export class TraceBuilder {
     return this.applied(step.region, step.store, step.index, `5:${step.index}`);
   }
 
-  /** Commits what was prewritten. */
+  /** Adds the commit of a prewritten key, which takes effect at once. */
   commitKey(
     key: string,
     startTs: number,
@@ -231,7 +231,7 @@ export class TraceBuilder {
     return this.add({ kind: 'txn.committed', client, request, ...times, keys, protocol: 'twoPc' });
   }
 
-  /** PD saved this bound, ms. */
+  /** Adds the event in which PD saves the upper bound of its timestamp window, in ms. */
   windowSaved(savedMs: number, pd = 'pd-1', revision = 0): this {
     return this.add({ kind: 'tso.window-saved', pd, cluster: 'upstream', savedMs, revision });
   }
@@ -244,7 +244,7 @@ export class TraceBuilder {
     return this.add({ kind: 'pd.elected', pd, cluster: 'upstream', revision });
   }
 
-  /** The store stamped the request: its guard has this timestamp. */
+  /** Adds the event in which a store takes a memory lock with this timestamp for a request. */
   locked(region: number, store: number, request: number, ts: number): this {
     return this.add({ kind: 'raw.locked', store, region, request, ts: ts as Ts }, `store-${store}`);
   }
@@ -261,7 +261,7 @@ export class TraceBuilder {
     return this.add({ kind: 'ts.flush-failed', store, reason: ['tso.no-answer'] }, `store-${store}`);
   }
 
-  /** Generation `hlc`: the store came to lead with its clock at `clock`. */
+  /** Adds the event in which a store of the timestamp generation `hlc` becomes leader with its clock at `clock`. */
   led(region: number, store: number, term: number, clock: number): this {
     return this.add({ kind: 'ts.led', store, region, term, maxTs: 0 as Ts, clock: clock as Ts });
   }
@@ -277,7 +277,7 @@ export class TraceBuilder {
       .ack(request, 'put', key, value, ts);
   }
 
-  /** A get, from its beginning to its answer. */
+  /** Adds a get's invocation and its answer. */
   got(request: number, key: string, value: string | null, ts = 0): this {
     return this.invoke(request, 'get', key).ack(request, 'get', key, value, ts);
   }
@@ -287,18 +287,18 @@ export class TraceBuilder {
     return this.add({ ...event, ts: ts as Ts, latencyUs: 1000 });
   }
 
-  /** A compare-and-swap begins. */
+  /** Adds the invocation of a compare-and-swap. */
   swap(request: number, key: string, expected: string | null, value: string): this {
     return this.add({ kind: 'client.invoked', client: 'client-1', request, op: 'cas', key, value, expected });
   }
 
-  /** It swapped at `ts`, or (`ts` 0) found `held`. */
+  /** Adds the answer to a compare-and-swap: it swapped at `ts`, or, if `ts` is 0, it failed and found `held`. */
   swapped(request: number, key: string, held: string | null, ts: number): this {
     const event = { kind: 'client.acked', client: 'client-1', request, op: 'cas', key, value: held } as const;
     return this.add({ ...event, ts: ts as Ts, latencyUs: 1000 });
   }
 
-  /** Nobody knows how it ended. */
+  /** Adds the time-out of a write, whose outcome is then unknown. */
   lost(request: number, op: 'put' | 'delete' | 'cas', key: string): this {
     return this.add({
       kind: 'client.unknown',
@@ -314,7 +314,7 @@ export class TraceBuilder {
     return this.add({ kind: 'client.retried', client: 'client-1', request, error, attempt: 1 });
   }
 
-  /** A write of the store got the timestamp of its data. */
+  /** Adds the event in which a store assigns a write the timestamp of its data. */
   stamped(region: number, store: number, request: number, ts: number): this {
     return this.add({ kind: 'raw.stamped', store, region, request, ts: ts as Ts });
   }
@@ -381,12 +381,12 @@ export class TraceBuilder {
     return this.add({ ...event, ts: ts as Ts, op: 'put', from });
   }
 
-  /** A changefeed that writes to a queue. */
+  /** Adds the event that gives a changefeed a queue as its sink. */
   queued(changefeed: string, sink = 'kafka://q/t?protocol=open-protocol'): this {
     return this.add({ kind: 'changefeed.writes-to', changefeed, sink });
   }
 
-  /** Changes that the queue has from now on: `a@10 b@20`. */
+  /** Adds changes to the changefeed's queue, written as `a@10 b@20` (key@ts). */
   inQueue(changefeed: string, changes: string): this {
     const all = changes.split(' ').map((change) => change.split('@'));
     return this.add({
@@ -430,8 +430,8 @@ export interface Verdict {
 }
 
 /**
- * Folds the trace and one more record, which ends the last queue item. The check is cloned along the way and
- * must come to the same end as its clone, with the clone's older self left alone.
+ * Runs a check over the trace and one more record, which ends the last queue item. Also clones the check along the way, and throws unless
+ * both clone and original reach the same result as the straight run.
  */
 export function judge(spec: CheckSpec, trace: TraceBuilder, newBasis = () => new Basis()): Verdict {
   const records = [...trace.records, endOf(trace)];

@@ -13,8 +13,8 @@ import { loadSource } from './source.ts';
 import { version } from './version.ts';
 
 /**
- * The headless runner: does what `argv` says and answers the exit code. Bad input is one line on stderr; only a bug
- * of Raftide itself shows where it happened.
+ * Runs the command line `argv` and returns the exit code. Bad input prints one line on stderr; only a bug in Raftide itself prints a stack
+ * trace.
  */
 export async function runCli(argv: readonly string[], machine: Io, parts: Parts): Promise<number> {
   const io = printableIo(machine);
@@ -64,7 +64,7 @@ function bad(io: Io, line: string): number {
   return EXIT_BAD_INPUT;
 }
 
-/** A broken promise of our own: says so, with the link that reproduces it, and where it happened. */
+/** Reports a bug in Raftide itself, with its stack trace and a link that reproduces it. */
 async function bug(error: unknown, name: string, args: Args, io: Io): Promise<number> {
   const what = error instanceof Error ? (error.stack ?? error.message) : String(error);
   const whose = error instanceof AssertionError ? 'the simulator is wrong here' : 'unexpected failure';

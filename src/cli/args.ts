@@ -2,13 +2,13 @@ import type { Result } from '../base/result.ts';
 import { fail, ok } from '../base/result.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 
-/** A text of the help. The full stop keeps an empty one from compiling. */
+/** A sentence of the command-line help. The required full stop keeps an empty one from compiling. */
 export type HelpText = `${string}.`;
 
 export interface Flag {
-  /** The placeholder of its value, such as `FILE`. A switch has none. */
+  /** The placeholder for the flag's value, such as `FILE`. Absent if the flag takes no value. */
   readonly value?: string;
-  /** It may be given several times, with a value each. */
+  /** Set if the flag may be given several times, each with a value. */
   readonly repeats?: true;
   readonly about: HelpText;
 }
@@ -18,12 +18,12 @@ export type FlagSpec = Readonly<Record<string, Flag>>;
 export interface Args {
   readonly positional: readonly string[];
   has(flag: string): boolean;
-  /** Its value; null when it was not given. */
+  /** Returns the flag's value; null if the flag was not given. */
   value(flag: string): string | null;
   all(flag: string): readonly string[];
 }
 
-/** Reads `word… --flag value --flag=value`; what stands after `--` is taken as it is. */
+/** Parses `word… --flag value --flag=value`. Everything after `--` is a positional argument. */
 export function readArgs(argv: readonly string[], flags: FlagSpec): Result<Args> {
   const positional: string[] = [];
   const given = new Map<string, string[]>();
@@ -73,14 +73,17 @@ export function withoutFlag(args: Args, hidden: string): Args {
   };
 }
 
-/** `--help` counts anywhere. `-h` does not as the value of a flag or after `--`, where it may name a file. */
+/**
+ * True if the command line asks for help. `--help` counts anywhere; `-h` does not as a flag's value or after `--`, where it may name a
+ * file.
+ */
 export function asksForHelp(argv: readonly string[], flags: FlagSpec): boolean {
   if (argv.includes('--help')) return true;
   const at = argv.findIndex((word, i) => word === '-h' && flags[argv[i - 1] ?? '']?.value === undefined);
   return at >= 0 && !argv.slice(0, at).includes('--');
 }
 
-/** Those of `flags` that were given, as words of a command line again. */
+/** Turns those of `flags` that were given back into command-line arguments. */
 export function flagWords(args: Args, flags: readonly string[]): string[] {
   return flags
     .filter((flag) => args.has(flag))

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { RELEASE } from '../model/release.ts';
 import { cli } from './testing.ts';
 
-/** What people bring to the runner: other people's files, pasted links, typed actions. */
+/** Tests of what users bring to the command line: other people's files, pasted links, and typed actions. */
 
 const STEERS = /(?![\n\t])[\p{Cc}\u202e]/u;
 const value = '\u001b[2J\u009b31m\u202e';

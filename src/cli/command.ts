@@ -9,33 +9,33 @@ export const EXIT_OK = 0;
 export const EXIT_FAILED = 1;
 export const EXIT_BAD_INPUT = 2;
 
-/** The entry of one command. The parser and the help both read it, so they cannot disagree about a flag. */
+/** The definition of one CLI command. The parser and the help both read it, so they cannot disagree about a flag. */
 export interface Command {
   readonly name: string;
-  /** One line in the list of commands. */
+  /** The command's one-line description in the list of commands. */
   readonly summary: HelpText;
-  /** What its own help says beyond the summary. */
+  /** Further text for the command's own help page, after the summary. */
   readonly details?: HelpText;
-  /** Each form of what follows its name: the arguments, and the flags that are required. */
+  /** The command's usage lines, without its name: each has the arguments and the required flags. */
   readonly usage: readonly [string, ...string[]];
   readonly arguments: Readonly<Record<string, HelpText>>;
-  /** How many words follow the command: at least and at most. */
+  /** The least and the most positional arguments that the command takes. */
   readonly words: readonly [number, number];
   readonly flags: FlagSpec;
-  /** As typed in a shell, after `raftide`. */
+  /** An example invocation, as typed in a shell after `raftide`. */
   readonly example: string;
   run(args: Args, io: Io, parts: Parts): number | Result<number> | Promise<number | Result<number>>;
 }
 
-/** For a command that takes only flags. */
+/** The usage fields of a command that takes only flags. */
 export const NO_ARGUMENTS = { usage: [''], arguments: {}, words: [0, 0] } as const;
 
-/** Each form of a command, with its name. */
+/** Returns a command's usage lines, each beginning with its name. */
 export function formsOf({ name, usage }: Command): string[] {
   return usage.map((form) => `${name} ${form}`.trimEnd());
 }
 
-/** Reads the words after a command's name. */
+/** Parses the arguments after a command's name, and checks their number. */
 export function parseCommand(command: Command, argv: readonly string[]): Result<Args> {
   const { name, flags, words } = command;
   const args = readArgs(argv, flags);

@@ -20,7 +20,7 @@ import { URL_COMMAND } from './url.ts';
 import { LAYOUTS } from './layouts.ts';
 import { VARY } from './vary.ts';
 
-/** In the order of the help. */
+/** All CLI commands, in the order in which the help lists them. */
 export const COMMANDS: readonly Command[] = [
   SERVE,
   LIST_STORIES,

@@ -44,7 +44,7 @@ export const COMPARE: Command = {
   run: compare,
 };
 
-/** What a variant may change. Not the seed, nor the length: both see the same arrivals. */
+/** The flags that a variant may have. It may not change the seed or the length, so that both variants see the same requests arrive. */
 const VARIANT_FLAGS: FlagSpec = {
   '--set': SCENARIO_FLAGS['--set'],
   '--off': SCENARIO_FLAGS['--off'],
@@ -52,7 +52,7 @@ const VARIANT_FLAGS: FlagSpec = {
   '--do': SCENARIO_FLAGS['--do'],
 };
 
-/** One scenario and seed, two variants: the verdict, and the figures of their reports side by side. */
+/** Runs two variants of one scenario and seed, and prints the verdict and their reports' metrics side by side. */
 async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const sides: (Variant & { readonly run: ComparedRun })[] = [];
   for (const side of ['a', 'b'] as const) {
@@ -81,7 +81,7 @@ async function compare(args: Args, io: Io, parts: Parts): Promise<Result<number>
   return ok(exitCodeOf([a.report.outcome, b.report.outcome], args.has('--strict')));
 }
 
-/** The flags of both with those of the variant behind them. */
+/** Returns the arguments for one variant: the shared flags, followed by the variant's own. */
 function variantArgs(args: Args, flags: string): Result<Args> {
   const words = splitWords(flags);
   if (!words.ok) return words;
@@ -138,6 +138,6 @@ function violations({ outcome }: Report): string {
 function number(value: number | null): string {
   if (value === null) return '—';
   if (Number.isInteger(value)) return String(value);
-  // What a short run's reads cost is a small part of a cent.
+  // Small values get nine decimals, because a short run's reads cost a small fraction of a cent.
   return value.toFixed(Math.abs(value) < 0.001 ? 9 : 3);
 }

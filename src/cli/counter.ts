@@ -1,7 +1,7 @@
 import type { Io } from './io.ts';
 import { ProgressLine } from './progress-line.ts';
 
-/** How far work of many equal pieces is. */
+/** A progress line that counts the finished and the failed pieces of a job with many equal pieces. */
 export class Counter extends ProgressLine {
   constructor(
     io: Io,

@@ -14,32 +14,32 @@ import type { Io } from './io.ts';
 import type { HeadlessEngine, Parts } from './parts.ts';
 import { ProgressLine } from './progress-line.ts';
 
-/** Queue items between two looks at the clock: a few tens of milliseconds of work. */
+/** How many queue items the engine runs between two progress updates: a few tens of milliseconds of work. */
 const SLICE_ITEMS = 20_000;
 
 export interface DriveOptions {
   readonly progress: boolean;
-  /** Ids of the checks that judge; all when absent. */
+  /** The ids of the checks to run; all checks if absent. */
   readonly checks?: readonly string[] | undefined;
-  /** Of the link that the run is from: whether its sender saw another run is said. */
+  /** The origin of the link that the run came from. A note is printed if the link's sender saw a different run. */
   readonly origin?: LinkOrigin;
-  /** Of a run under the nemesis. As in a sweep, any step may be impossible. */
+  /** True for a run with random faults from the nemesis. As in a sweep, any of its commands may then be impossible without being an error. */
   readonly isTrial?: boolean | undefined;
-  /** With the engine at its start. */
+  /** Called with the engine before the run starts. */
   readonly atStart?: (engine: HeadlessEngine) => void;
-  /** Called for each record. */
+  /** Called with each trace record. */
   readonly onRecord?: (record: TraceRecord) => void;
-  /** After each simulated second. */
+  /** Called after each simulated second. */
   readonly eachSecond?: (engine: HeadlessEngine, second: number) => Promise<void>;
-  /** With the engine at its end. */
+  /** Called with the engine when the run has ended. */
   readonly atEnd?: (engine: HeadlessEngine) => Promise<void>;
-  /** After each slice; lets a writer wait for its reader. False ends the run there. */
+  /** Called after each slice of the run, so that output can wait for its reader. Returning false ends the run. */
   readonly afterSlice?: () => Promise<boolean>;
 }
 
 /**
- * Runs a scenario to its end in slices. Fails when the cluster cannot be built or when a command that was asked for
- * is impossible; a story's own impossible step is only mentioned.
+ * Runs a scenario to its end in slices. Fails if the cluster cannot be built or a command that the user asked for is impossible; a story's
+ * own impossible command only prints a note.
  */
 export async function drive(
   scenario: ScenarioDoc,
@@ -80,13 +80,13 @@ export async function drive(
   return ok(report);
 }
 
-/** Null unless the sender of a link saw another run, or may have. */
+/** Returns a note if the sender of a link saw a different run, or may have; otherwise null. */
 function originNote(
   { print, mayDiffer, release = RELEASE }: LinkOrigin,
   engine: HeadlessEngine,
 ): string | null {
   const from = print === null ? null : engine.differsFrom(print);
-  // Another release was named when the link was read.
+  // If the link is from another release, that was already noted when it was read.
   const why = release === RELEASE ? 'this link was made with another version of the model: ' : '';
   if (from !== null)
     return `${why}from ${(from / US_PER_S).toFixed(1)} s on, or a little earlier, the run differs from the one its sender saw`;

@@ -39,25 +39,25 @@ export const EXHIBIT: Command = {
   run: exhibit,
 };
 
-/** A rule with a story and guards: what can be shown. */
+/** The rules that `exhibit` can demonstrate: those with a story and a check that guards them. */
 const EXHIBITS = RULES.filter((rule) => rule.story !== '' && rule.guards.length > 0);
 
-/** The story of a rule on many seeds, with the rule and without it. */
+/** The results of a rule's story on many seeds, with the rule and without it. */
 interface Exhibit {
   readonly rule: string;
   readonly story: string;
   readonly guards: readonly string[];
-  /** Runs with the rule, and the seeds among them in which something was violated all the same. */
+  /** The number of runs with the rule on, and the seeds on which a check was violated anyway. */
   readonly on: { runs: number; readonly violated: { readonly seed: number; readonly checks: string }[] };
-  /** Runs without the rule, the seeds among them on which no guard caught it, and what each check caught. */
+  /** The number of runs with the rule off, the seeds on which no guarding check was violated, and in how many runs each check was. */
   readonly off: { runs: number; readonly missed: number[]; readonly by: Record<string, number> };
-  /** Of the missed seeds, those whose run was degraded all the same, with what happened. */
+  /** The seeds on which no guarding check was violated but the run was degraded, each with what happened. */
   readonly degraded: { readonly seed: number; readonly words: string }[];
 }
 
 type Listener = (seed: number, shown: Shown) => void;
 
-/** Each protocol rule with its story, on and off, on many seeds: what the rule is for, and that it is enough. */
+/** Runs each protocol rule's story with the rule on and off, on many seeds, to show that the rule is both needed and enough. */
 async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const seeds = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);
   if (!seeds.ok) return seeds;
@@ -69,7 +69,7 @@ async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>
   const exhibits: Exhibit[] = [];
   const tasks: ExhibitTask[] = [];
   const hear: Listener[] = [];
-  /** Several rules share a story: with all of them on, it runs once for each seed. */
+  /** The results with the rule on, by story. Several rules share a story, which then runs only once for each seed. */
   const shared = new Map<string, Exhibit['on']>();
   for (const rule of rules.value) {
     const scenarios = scenariosOf(rule);
@@ -87,7 +87,7 @@ async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>
         tasks.push({ kind: 'exhibit', scenario: { ...scenarios.value.on, seed }, wanted: [] });
         hear.push((at, { violated: checks }) => {
           on.runs++;
-          // With a fault of its own a system breaks more than what the rule guards.
+          // A story with a given defect also violates other checks, so only those that guard the rule count.
           const bad = given.length === 0 ? checks : checks.filter((check) => rule.guards.includes(check));
           if (bad.length > 0) on.violated.push({ seed: at, checks: bad.join(', ') });
         });
@@ -115,7 +115,10 @@ async function exhibit(args: Args, io: Io, parts: Parts): Promise<Result<number>
   return ok(good ? 0 : 1);
 }
 
-/** Clean with the rule on every seed, and caught without it on at least one: chance may decide where the damage shows. */
+/**
+ * True if no run with the rule had a violation, and at least one run without it was caught. One is enough, since chance may decide on which
+ * seeds the violation shows.
+ */
 function isGood({ on, off }: Exhibit): boolean {
   return on.violated.length === 0 && off.missed.length < off.runs;
 }

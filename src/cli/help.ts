@@ -8,7 +8,7 @@ const WIDTH = 100;
 
 type Definition = readonly [term: string, text: string];
 
-/** `raftide help`. Scripts find the commands by their indentation of two spaces, so no other line has it. */
+/** Returns the text of `raftide help`. Scripts find the commands by their indentation of two spaces, so no other line has it. */
 export function helpText(): string {
   return paragraphs([
     'raftide: a TiKV-like system, whole and deterministic.',
@@ -30,7 +30,7 @@ export function helpText(): string {
   ]);
 }
 
-/** `raftide help COMMAND`. */
+/** Returns the text of `raftide help COMMAND`. */
 export function commandHelp(command: Command): string {
   const { summary, details = '', flags, example } = command;
   const forms = formsOf(command).map((form) => `raftide ${form} [flags]`);
@@ -50,7 +50,7 @@ function definitionOf(name: string, { value, repeats, about }: Flag): Definition
   return [value === undefined ? name : `${name} ${value}`, repeats === true ? `${about} Repeatable.` : about];
 }
 
-/** Terms on the left, and their texts wrapped in a column on the right. Empty without any. */
+/** Formats a section of the help: terms on the left, and their texts wrapped in a column on the right. Empty if there are no terms. */
 function section(title: string, definitions: readonly Definition[]): string {
   if (definitions.length === 0) return '';
   const column = Math.max(...definitions.map(([term]) => term.length)) + 4;

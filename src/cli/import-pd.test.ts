@@ -65,7 +65,7 @@ describe('import pd', () => {
     expect(scenario.cluster.replicas).toBe(3);
     const engine = engineAt(scenario, 4_000_000);
     expect(engine.refusals).toEqual([]);
-    // PD's stores 4, 4, 7 are ours 2, 2, 3.
+    // The leaders are on the imported cluster's stores 4, 4 and 7, which become the simulated stores 2, 2 and 3.
     expect(engine.frame().regions.map((row) => row.leader)).toEqual([2, 2, 3]);
     expect(engine.report().ok).toBe(true);
   });

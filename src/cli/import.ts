@@ -25,7 +25,7 @@ export const IMPORT: Command = {
   run: importCommand,
 };
 
-/** `inspect --document --keep-names` for two files. */
+/** Runs `import pd`, which is `inspect --document --keep-names` for two files. */
 async function importCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const [what] = args.positional;
   if (what !== 'pd') return fail(`import: expected pd, got ${JSON.stringify(what)}`);

@@ -80,7 +80,7 @@ test('reads the short changefeed query of releases up to 6.1', async () => {
 
 const MIB = 1_048_576;
 const padded = (mib: number, start = '') => `${start}${files.dump}${' '.repeat(mib * MIB)}`;
-/** The heap has room for 1 MiB of text. */
+/** Test options with a heap that has room for 1 MiB of text. */
 const SMALL_HEAP = {
   heapBytes: 25 * MIB,
   files: { fits: padded(0.5), large: padded(1), '-': padded(1), chinese: padded(0.5, '中\n') },

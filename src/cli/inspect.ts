@@ -51,7 +51,7 @@ export const INSPECT: Command = {
   run: inspectCommand,
 };
 
-/** Files of a real cluster, and what to print of them. */
+/** A task for `inspect`: files with a real cluster's output, and what to print about them. */
 export interface InspectTask {
   readonly kind: 'inspect';
   readonly files: readonly LargeFile[];
@@ -62,16 +62,16 @@ export interface InspectTask {
     | { readonly as: 'document'; readonly keepNames: boolean };
 }
 
-/** `notes` say what a document does not carry over. */
+/** The output of an `inspect` task. `notes` list what a generated document could not take over from the real cluster. */
 export type InspectAnswer = Result<{ readonly out: string; readonly notes: readonly string[] }>;
 
 /**
- * Bytes of heap for a byte of text. The smallest `--max-old-space-size` that a text passes gives about 1 for a log without warnings,
- * 2 to 3 for the JSON of pd-ctl, and 20 for a table of peers. This leaves room for denser texts.
+ * The most bytes of heap that a byte of input text is assumed to need. Measured by the smallest `--max-old-space-size` that works, it is
+ * about 1 for a log without warnings, 2 to 3 for the JSON of pd-ctl, and 20 for a table of peers. This value leaves room for denser texts.
  */
 const HEAP_PER_BYTE_MAX = 100;
 
-/** Prints what the files say together; `-` is standard input. */
+/** Reads the named files as one cluster's output, and prints its report or document; `-` is standard input. */
 export async function printInspected(
   names: readonly string[],
   wanted: Omit<InspectTask, 'kind' | 'files'>,
@@ -83,7 +83,7 @@ export async function printInspected(
   if (!files.ok) return files;
   const task: InspectTask = { kind: 'inspect', files: files.value, ...wanted };
   const bytes = files.value.reduce((sum, file) => sum + file.bytes.length, 0);
-  // A full heap ends only its own thread, so a text that may not fit is read on another.
+  // Running out of heap ends only the thread that does, so a text that may not fit is parsed on another thread.
   const answer =
     bytes * HEAP_PER_BYTE_MAX <= heapBytes
       ? doInspect(task)
@@ -124,7 +124,7 @@ function asDocument(imported: ImportedCluster, keepNames: boolean, plan?: Plan):
   return ok({ out: JSON.stringify(toSparse(made.scenario), null, 2), notes });
 }
 
-/** The facts in what a real cluster says of itself. A broken cluster is no failure of the command. */
+/** Prints the findings in a real cluster's output. The command succeeds even if that cluster is broken. */
 async function inspectCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const price = args.value('--price') ?? String(USD_PER_GB);
   if (!/^\d{0,6}\.?\d{1,6}$/.test(price))
@@ -156,7 +156,7 @@ function asText({ summary, problems, sections, plan }: InspectReport): string {
     .join('\n\n');
 }
 
-/** The stores whose replicas change. */
+/** Formats a table of the stores whose replicas the plan changes. */
 function storeTable({ stores }: NonNullable<InspectReport['plan']>): readonly string[] {
   const change = (before: number | null, after: number | null, format: (figure: number) => string): string =>
     [before, after].map((figure) => (figure === null ? '?' : format(figure))).join(' → ');

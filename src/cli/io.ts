@@ -1,34 +1,34 @@
 import { printable } from '../base/text.ts';
 
-/** What a command needs of the machine it runs on; tests hand in their own. */
+/** What a command needs of the machine it runs on: output, files, clocks and signals. Tests pass their own. */
 export interface Io {
-  /** Resolves when the text is written, or rejects with an {@link OutputError}. */
+  /** Writes to standard output. Resolves when the text is written, or rejects with an {@link OutputError}. */
   out(text: string): Promise<void> | void;
-  /** Whether the reader has closed the pipe, as `| head` does. Later output is discarded. */
+  /** True if the reader of standard output has closed the pipe, as `| head` does. Later output is discarded. */
   outIsClosed(): boolean;
   err(text: string): void;
-  /** Writes over the last line of a terminal. */
+  /** Overwrites the last line of the terminal. */
   redraw(line: string): void;
-  /** Progress is shown by itself when a person is looking. */
+  /** True if stderr is a terminal. Progress is then shown without `--progress`. */
   readonly errIsTerminal: boolean;
-  /** Text of a file, or why it cannot be read in a few words. */
+  /** Returns the text of a file, or a short reason why it cannot be read. */
   readFile(path: string, maxBytes: number): Promise<{ readonly text: string } | { readonly problem: string }>;
-  /** Like `readFile`, but outside the heap, and not decoded. */
+  /** Like `readFile`, but returns undecoded bytes, which are stored outside the heap. */
   readBytes(path: string, maxBytes: number): Promise<{ readonly bytes: Uint8Array } | ReadProblem>;
-  /** Makes the folders that are missing; what went wrong in a few words, or null. */
+  /** Writes a file, and creates missing folders. Returns a short reason if that fails, and otherwise null. */
   writeFile(path: string, text: string): Promise<string | null>;
-  /** Tries whether a file can be written, and leaves its contents alone; what went wrong, or null. */
+  /** Tests whether a file can be written, without changing its contents. Returns the reason if not, and otherwise null. */
   probeFile(path: string): Promise<string | null>;
-  /** Makes a folder unless it exists, and tries whether it can be written to. */
+  /** Creates a folder unless it exists, and tests whether it can be written to. */
   makeFolder(path: string): Promise<{ readonly isEmpty: boolean } | { readonly problem: string }>;
-  /** Answers every question at `/metrics` with `text`, on this machine only; port 0 takes a free one. */
+  /** Starts an HTTP server on localhost that answers every request for `/metrics` with `text()`. Port 0 picks a free port. */
   serve(port: number, text: () => string): Promise<Served | { readonly problem: string }>;
-  /** Wall clock in ms, for measuring. */
+  /** Returns the wall clock in ms, for measuring durations. */
   readonly now: () => number;
-  /** CPU time of all threads so far, ms. */
+  /** Returns the CPU time that all threads have used so far, in ms. */
   readonly cpuMs: () => number;
   sleep(ms: number): Promise<void>;
-  /** The words that started this program, for commands that it prints; `raftide` when absent. */
+  /** The command that started this program, for use in the commands that it prints. Default: `raftide`. */
   readonly program?: readonly string[];
   /**
    * Until the returned function is called, Ctrl-C and SIGTERM do not end the process. They call `listener` with the exit code
@@ -42,16 +42,19 @@ interface ReadProblem {
   readonly isTooLarge?: true;
 }
 
-/** Standard output cannot be written, as on a full disk. It ends the command with one line. */
+/** Thrown when standard output cannot be written, as on a full disk. The command then ends with a one-line error. */
 export class OutputError extends Error {}
 
-/** Something that listens until it is closed. */
+/** A server that listens on `port` until it is closed. */
 export interface Served {
   readonly port: number;
   close(): void;
 }
 
-/** Titles, names and values come from other people's links and files: they must not steer the terminal. */
+/**
+ * Wraps `io` so that its output has no control characters: titles, names and values come from other people's links and files, and must not
+ * control the terminal.
+ */
 export function printableIo(io: Io): Io {
   return { ...io, out: (text) => io.out(printable(text)), err: (text) => io.err(printable(text)) };
 }

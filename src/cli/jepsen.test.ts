@@ -4,7 +4,7 @@ import { must } from '../base/assert.ts';
 import type { Report } from '../model/report.ts';
 import { cli } from './testing.ts';
 
-/* The readers here know only the printed text, as an outside checker does. */
+/* The parsers and checkers in this test see only the printed history, as an external checker does. */
 
 interface Entry {
   readonly index: number;
@@ -17,7 +17,7 @@ interface Entry {
   readonly workload: string | null;
 }
 
-/** An operation that may take effect between two places of the history. */
+/** An operation that may take effect between the history's positions `from` and `to`. */
 type Op = Entry & { readonly from: number; readonly to: number; readonly invoked: Entry };
 
 function entryOf(line: string): Entry {
@@ -35,7 +35,10 @@ function entryOf(line: string): Entry {
   return read() as Entry;
 }
 
-/** Also holds the history to Jepsen's rules: a process does one thing at a time, and nothing after an info. */
+/**
+ * Returns the operations that `trace --format jepsen` prints. Also asserts Jepsen's rules: a process does one thing at a time, and nothing
+ * after an info.
+ */
 async function historyOf(words: readonly string[], files: Record<string, string> = {}): Promise<Op[]> {
   const { out, err, code } = await cli(['trace', ...words, '--format', 'jepsen'], { files, real: true });
   expect(code, err).not.toBe(2);
@@ -62,7 +65,7 @@ async function historyOf(words: readonly string[], files: Record<string, string>
   return ops;
 }
 
-/** Wing and Gong's search, with a memory of dead ends. */
+/** Tests linearizability by Wing and Gong's search, with dead ends memoized. */
 function isLinearizable(ops: readonly Op[], state: unknown = null, dead = new Set<string>()): boolean {
   const deadline = Math.min(...ops.map(({ to }) => to));
   if (deadline === Infinity) return true;

@@ -5,15 +5,15 @@ import type { Thread } from './pool.ts';
 import type { AnswerOf, Task } from './tasks.ts';
 import { doTask } from './tasks.ts';
 
-/** What makes a thread one of ours, and not one that somebody else runs this program in. */
+/** The `workerData` that identifies Raftide's own worker threads, as opposed to a thread in which somebody else runs this program. */
 const MARK = 'raftide job';
 
 type Reply = { readonly answer: AnswerOf<Task> } | { readonly error: string };
 
 /**
- * Does tasks on up to `jobs` threads, each the program at `program` again. A task is taken from `tasks` only when a thread is
- * free. `onAnswer` hears of each in the order of the tasks, so that what is printed does not depend on who was faster. False
- * from it ends the work, and so does `stop`; tasks under way are then dropped.
+ * Runs tasks on up to `jobs` threads, each of which loads `program` again. A task is taken from `tasks` only when a thread is free.
+ * `onAnswer` is called in the order of the tasks, so the output does not depend on which thread was faster. If it returns false, or `stop`
+ * is aborted, the work ends and running tasks are dropped.
  */
 export async function runTasks<T extends Task>(
   program: URL,
@@ -23,11 +23,11 @@ export async function runTasks<T extends Task>(
   stop?: AbortSignal,
 ): Promise<void> {
   const alone = jobs <= 1 || (Array.isArray(tasks) && tasks.length <= 1);
-  // A busy thread would notice `stop` only after its task, which can take minutes.
+  // With `stop`, always use a worker: a busy main thread would notice the signal only after its task, which can take minutes.
   if (alone && stop === undefined) {
     for (const task of tasks) {
       if (!(await onAnswer(doTask<T>(task)))) return;
-      // Writers get their turn.
+      // Yield to the event loop, so that pending output is written.
       await new Promise((resolve) => setImmediate(resolve));
     }
     return;
@@ -82,7 +82,7 @@ export async function runTasks<T extends Task>(
   }
 }
 
-/** Does one task on a thread that has done nothing else. */
+/** Runs one task on a new worker thread, which is then terminated. */
 export async function inFreshThread<T extends Task>(program: URL, task: T): Promise<AnswerOf<T>> {
   const worker = new Worker(program, { workerData: MARK });
   try {
@@ -92,7 +92,7 @@ export async function inFreshThread<T extends Task>(program: URL, task: T): Prom
   }
 }
 
-/** A thread for the pool of a hunt. */
+/** Starts a worker thread for the pool of a hunt. */
 export function startThread(program: URL): Thread {
   const worker = new Worker(program, { workerData: MARK });
   return { run: (job) => ask(worker, { kind: 'hunt', job }), close: () => worker.terminate() };
@@ -105,7 +105,7 @@ async function ask<T extends Task>(worker: Worker, task: T): Promise<AnswerOf<T>
   return reply.answer as AnswerOf<T>;
 }
 
-/** In a thread of {@link runTasks}: does what it is handed. False anywhere else. */
+/** In a worker thread of {@link runTasks}, starts handling tasks and returns true. Returns false in any other thread. */
 export function serveTasks(): boolean {
   if (isMainThread || workerData !== MARK) return false;
   const port = must(parentPort, 'the port of a worker thread');

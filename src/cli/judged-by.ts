@@ -3,7 +3,7 @@ import { fail, ok } from '../base/result.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 import type { Parts } from './parts.ts';
 
-/** `--checks election-safety,bank-sum`: who judges by these alone gets his answer sooner. Undefined stands for all. */
+/** Parses `--checks election-safety,bank-sum`: a run with fewer checks is faster. Undefined means all checks. */
 export function readChecks(
   text: string | null,
   known: Parts['checks'],

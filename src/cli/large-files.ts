@@ -3,7 +3,7 @@ import type { Result } from '../base/result.ts';
 import type { Io } from './io.ts';
 
 const MIB = 1_048_576;
-/** What the program itself keeps on the heap. */
+/** How much of the heap the program itself needs. */
 const PROGRAM_BYTES = 24 * MIB;
 
 export interface LargeFile {
@@ -12,14 +12,14 @@ export interface LargeFile {
 }
 
 interface Room {
-  /** The most that one file may have, in any heap. */
+  /** The largest allowed size of one file, however large the heap is. */
   readonly fileBytes: number;
   readonly heapBytes: number;
 }
 
 /**
- * Reads files whose texts must fit into the heap together. A file that is larger than the room left is refused unread, and a pipe once
- * it has passed that size. No more is asked, since a log without warnings needs no more.
+ * Reads files whose texts must fit into the heap together. A file that is larger than the space left is refused unread, and a pipe once it
+ * has exceeded that size. Only room for the text itself is required, since a log without warnings needs no more.
  */
 export async function readLargeFiles(
   names: readonly string[],
@@ -40,9 +40,12 @@ export async function readLargeFiles(
   return ok(files);
 }
 
-/** V8 keeps a string in one byte a character only if all of it is Latin-1. A single string that is too large ends every thread. */
+/**
+ * Returns the heap bytes that the decoded text will take: V8 uses one byte per character only if the whole string is Latin-1. This matters
+ * because one string that is too large ends every thread.
+ */
 function decodedSize(bytes: Uint8Array): number {
-  // UTF-16 has that size already, and the mark of UTF-8 is dropped.
+  // UTF-16 input already has its decoded size. A UTF-8 byte order mark is skipped.
   if ((bytes[0] ?? 0) >= 0xfe) return bytes.length;
   let characters = 0;
   let width = 1;
@@ -54,7 +57,7 @@ function decodedSize(bytes: Uint8Array): number {
   return characters * width;
 }
 
-/** The line for files that do not fit into the heap. */
+/** Returns the error message for files that do not fit into the heap. */
 export function tooLarge(names: readonly string[], heapBytes: number): string {
   const last = names.at(-1) === '-' ? 'standard input' : names.at(-1);
   const others = names.length === 2 ? '1 other file' : `${names.length - 1} other files`;

@@ -18,7 +18,7 @@ const REMEDIES: Readonly<Record<Remedy, string>> = {
   investigate: 'must find out why writes have stopped',
 };
 
-/** A table for each layout. */
+/** Formats the results of `layouts` as text, with one table for each layout. */
 export function layoutsText(plan: LayoutsPlan, results: LayoutResults): string {
   const { layouts, load, seeds } = plan;
   const [first, last] = [seeds[0], seeds.at(-1)];

@@ -139,7 +139,7 @@ async function readPlan(args: Args, io: Io): Promise<Result<LayoutsPlan>> {
   return problem === null ? ok(plan) : fail(`--only: ${problem}`);
 }
 
-/** A link of the page's Layouts stands for all of its layouts, and brings its load. */
+/** Reads which layouts to run from the arguments. A link to the page's Layouts screen supplies all of its layouts, and its load. */
 async function readRequest(args: Args, io: Io): Promise<Result<LayoutsRequest>> {
   if (args.positional.length === 0) return ok(USUAL_REQUEST);
   let { load } = USUAL_REQUEST;

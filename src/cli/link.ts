@@ -7,7 +7,10 @@ import { routeOf } from '../scenario/link/route.ts';
 import type { Route } from '../scenario/link/route.ts';
 import type { Io } from './io.ts';
 
-/** Reads an argument that is a link, and says what its reader should know. Null if it is no link, or none of this `kind`. */
+/**
+ * Parses an argument as a link, and prints notes if parts of it cannot be read or it is from another release. Null if it is not a link, or
+ * not one of this `kind`.
+ */
 export async function readLink(word: string, io: Io, kind?: Route['kind']): Promise<Result<Link | null>> {
   const route = word.endsWith('.json') ? null : routeOf(word);
   if (route === null || (kind !== undefined && route.kind !== kind)) return ok(null);

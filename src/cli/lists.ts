@@ -13,7 +13,7 @@ import type { Io } from './io.ts';
 import { wrap } from './table.ts';
 
 const WIDTH = 100;
-/** How many stories are offered that have only some of the words. */
+/** How many stories a search lists when none matches all of its words. */
 const NEAREST = 5;
 
 export const LIST_STORIES: Command = {
@@ -57,7 +57,7 @@ function listCommand(name: string, summary: HelpText, run: Command['run']): Comm
   return { name, summary, ...NO_ARGUMENTS, flags, example: `${name} --json`, run };
 }
 
-/** An entry of a list for people: the id, then its lines indented. */
+/** Formats an entry of a text list: the id, then its lines indented. */
 function entry(id: string, ...lines: readonly string[]): string {
   return [id, ...lines.filter((line) => line !== '').map((line) => `    ${wrap(line, WIDTH - 4, 4)}`)].join(
     '\n',
@@ -91,7 +91,7 @@ function actionLines(query: string): readonly string[] {
   return [entry(`The action ${action.id}`, action.words, usage), ''];
 }
 
-/** One line for each story, under its topic. */
+/** Returns the library's list as text: one line for each story, under its topic. */
 function topicLines(): readonly string[] {
   const column = Math.max(...CATALOGUE.map(({ id }) => id.length)) + 2;
   return [

@@ -3,8 +3,8 @@ import type { FigureId, FigureValues } from '../model/figure-table.ts';
 import { figureOf } from '../model/figures.ts';
 
 /**
- * The figures that `compare` prints without `--all`: their paths in the report, and their names. `$1` is the id in the path.
- * A report's latencies leave out writes that wait, and its lag is sampled, so those come from the table of figures.
+ * The metrics that `compare` prints without `--all`: their paths in the report, and their labels. `$1` is the id in the path. A report's
+ * latencies leave out writes that still wait, and its lag is sampled, so those come from the engine's table of figures instead.
  */
 const MAIN: readonly (readonly [path: RegExp, name: string, figure?: FigureId])[] = [
   [/^throughput\.opsPerS$/, 'operations per second'],

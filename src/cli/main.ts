@@ -14,13 +14,13 @@ import { tuneCollector } from './memory.ts';
 import { processIo } from './node-io.ts';
 import type { Parts } from './parts.ts';
 
-/** V8's limit includes at least this for new objects, on top of `--max-old-space-size`. */
+/** The least that V8's heap limit includes for its young generation, on top of `--max-old-space-size`. */
 const YOUNG_BYTES = 48 * 1_048_576;
 
-/** The composition root of the headless runner: the real engine, checks, files and clock. */
+/** The composition root of the command line: the real engine, checks and threads. */
 const PARTS: Parts = {
-  // Whoever gives Node more memory wants a larger run.
   effectsBetween,
+  // The memory budget of a run follows the heap limit: whoever gives Node more memory wants a larger run.
   createEngine: (scenario, options) =>
     createEngine(scenario, { ...options, memoryBytes: 0.75 * getHeapStatistics().heap_size_limit }),
   checks: CHECKS,
@@ -37,7 +37,7 @@ const PARTS: Parts = {
   describe: describeRecord,
 };
 
-/** Does what `args` says and answers the exit code; prints to this process unless `io` says otherwise. */
+/** Runs the command line `args` and returns the exit code. By default it uses this process's streams and files. */
 export function main(args: readonly string[], io: Io = processIo()): Promise<number> {
   tuneCollector();
   return runCli(args, io, PARTS);

@@ -3,8 +3,8 @@ import v8 from 'node:v8';
 import vm from 'node:vm';
 
 /**
- * Bytes of heap that what `build` gives keeps alive, after collecting all garbage before and behind it. The collector is
- * asked for by a flag of the engine; where it does not exist, null.
+ * Returns the bytes of heap that the result of `build` keeps alive, with a full garbage collection before and after. Null if the JavaScript
+ * engine does not expose its collector.
  */
 export function heapBytesOf(build: () => unknown): number | null {
   const collect = collector();
@@ -14,20 +14,20 @@ export function heapBytesOf(build: () => unknown): number | null {
   const kept = [build()];
   collect();
   const after = process.memoryUsage().heapUsed;
-  // Read again, so that nothing of it may be collected before the second look.
+  // Reading `kept` here keeps the result alive until the second measurement.
   return kept.length === 1 ? after - before : null;
 }
 
-/** Sets V8's garbage collector for long runs. */
+/** Tunes V8's garbage collector for long runs. */
 export function tuneCollector(): void {
-  // Thousands of Regions hold their elections at once, so their first messages outlive a collection. V8 would conclude that all
-  // messages do, and put them among the old objects from then on: that triples the garbage there.
+  // Thousands of Regions hold their elections at once, so their first messages outlive a collection. V8 would conclude that all messages
+  // do, and allocate them in the old generation from then on, which triples the garbage there.
   v8.setFlagsFromString('--no-allocation-site-pretenuring');
-  // By itself it lets the heap grow to four times what is alive.
+  // By default V8 lets the heap grow to four times the live data.
   v8.setFlagsFromString('--heap-growing-percent=150');
-  // Little survives among the young: threads would spend more on waiting for each other than on copying.
+  // Little survives in the young generation, so parallel collector threads would spend more time waiting for each other than copying.
   v8.setFlagsFromString('--no-parallel-scavenge');
-  // While a cluster starts, no write exists. V8 would forget their shapes, and compile the whole path again for each run.
+  // While a cluster starts, no write objects exist. V8 would drop their shapes, and compile the whole write path again for each run.
   v8.setFlagsFromString('--retain-maps-for-n-gc=1000');
 }
 

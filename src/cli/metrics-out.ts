@@ -10,8 +10,8 @@ const PORT_MAX = 65_535;
 const SECOND_MS = 1_000;
 
 /**
- * `--metrics FILE` keeps what Prometheus would read in each simulated second. `--serve-metrics PORT` lets a real one read it; for that
- * the run goes no faster than the clock on the wall.
+ * Exports a run's metrics. `--metrics FILE` saves what Prometheus would scrape in each simulated second. `--serve-metrics PORT` lets a real
+ * Prometheus scrape it, and then the run goes no faster than real time.
  */
 export class MetricsOut {
   private readonly scrapes: Scrape[] = [];
@@ -24,7 +24,7 @@ export class MetricsOut {
     private readonly io: Io,
   ) {}
 
-  /** Null where nobody asked for metrics. */
+  /** Creates the exporter from the flags; null if neither `--metrics` nor `--serve-metrics` is given. */
   static async asked(args: Args, io: Io): Promise<Result<MetricsOut | null>> {
     const file = args.value('--metrics');
     const word = args.value('--serve-metrics');
@@ -47,7 +47,7 @@ export class MetricsOut {
     return ok(out);
   }
 
-  /** After each simulated second. */
+  /** Scrapes the engine; call after each simulated second. While metrics are served, also waits for real time to catch up. */
   readonly read = async (engine: HeadlessEngine, second: number): Promise<void> => {
     this.newest = engine.scrape();
     if (this.file !== null) this.scrapes.push(this.newest);
@@ -55,7 +55,7 @@ export class MetricsOut {
     await this.io.sleep(Math.max(0, this.startedMs + second * SECOND_MS - this.io.now()));
   };
 
-  /** Returns what went wrong, or null. */
+  /** Writes the file of `--metrics`, if one was asked for. Returns an error message, or null. */
   async write(): Promise<string | null> {
     if (this.file === null) return null;
     const problem = await this.io.writeFile(this.file, openMetrics(this.scrapes, true));

@@ -24,7 +24,7 @@ const WRITE_PROBLEMS: Readonly<Record<string, string>> = {
   ENOSPC: 'no space is left on the device',
 };
 
-/** For a command that owns this process, and so its signals. */
+/** Returns the I/O for a command that owns this process, and may therefore handle its signals. */
 export function processIo(): Io {
   return { ...nodeIo(), program: programWords(), onInterrupt };
 }
@@ -39,15 +39,15 @@ function programWords(): readonly string[] {
 function onInterrupt(listener: (code: number) => void): () => void {
   const onInt = () => listener(130);
   const onTerm = () => listener(143);
-  // Not `once`: npm passes on a Ctrl-C that the terminal has sent to this process too.
+  // Not `once`: the signal can come twice, because npm forwards a Ctrl-C that the terminal has also sent to this process.
   process.on('SIGINT', onInt).on('SIGTERM', onTerm);
   return () => void process.off('SIGINT', onInt).off('SIGTERM', onTerm);
 }
 
-/** The streams, files and clock of this process. */
+/** Returns an `Io` backed by this process's streams, files and clock. */
 export function nodeIo(stdout: Writable = process.stdout, stderr: Writable = process.stderr): Io {
   let closed = false;
-  // The callback of each write is told of its failure. Without a listener, Node would also end the process with code 1.
+  // Each write's callback already gets its error. Without a listener, Node would also end the process with code 1.
   for (const stream of [stdout, stderr]) stream.on('error', () => undefined);
   return {
     async out(text) {
@@ -55,7 +55,7 @@ export function nodeIo(stdout: Writable = process.stdout, stderr: Writable = pro
       const error = await new Promise((resolve) => void stdout.write(text, resolve));
       if (error === null || error === undefined) return;
       closed = true;
-      // A reader that has seen enough is no failure: the command still ends with its verdict.
+      // A reader that closes the pipe early is not a failure: the command still exits with its verdict.
       if (codeOf(error) !== 'EPIPE') throw new OutputError(`standard output: ${writeProblem(error)}`);
     },
     outIsClosed: () => closed,

@@ -12,7 +12,7 @@ import { put, putChain } from '../model/words/statement.ts';
 import { EXIT_FAILED, EXIT_OK } from './command.ts';
 import { table } from './table.ts';
 
-/** Prints the engine's outcome and its effects. Nothing here judges a run. */
+/** Formats the engine's outcome and effects as text. Nothing here judges a run. */
 
 const GAPS_SHOWN = 4;
 const FOLLOWERS_NAMED = 2;
@@ -22,7 +22,7 @@ export function exitCodeOf(outcomes: readonly Outcome[], isStrict: boolean): num
   return outcomes.some(fails) ? EXIT_FAILED : EXIT_OK;
 }
 
-/** How `run` ends: safety, service, delivery, and the result in one line. */
+/** Formats the end of the output of `run`: safety, service, delivery, and the result in one line. */
 export function outcomeText(outcome: Outcome): string {
   const { safety, delivery } = outcome;
   const held = safety.violated.length === 0 ? 'and held' : `${safety.violated.length} violated`;
@@ -43,7 +43,7 @@ export function outcomeText(outcome: Outcome): string {
   return `${table(rows)}\n${resultLine(outcome)}`;
 }
 
-/** Each wait with its chain. Several views or readers with one root are told once. */
+/** Formats each wait with its chain of causes. Several views or readers with the same root cause are listed once. */
 function waitLines(outcome: Outcome): string[] {
   const all = waitsOf(outcome);
   const isAlike = (a: Wait, b: Wait) => a.what[0] === b.what[0] && haveSameRoot(a.cause, b.cause);
@@ -103,7 +103,7 @@ function readsLines({ reads }: Outcome): string[] {
   return [counts, `no answer for up to ${span(longestGap.lengthMs)}: ${list.join(', ')}`];
 }
 
-/** What a last line must not leave out, whatever the result. */
+/** Describes reads that went unanswered, which the result line must mention whatever the result is. Null if there are none. */
 function silenceOf({ reads }: Outcome): string | null {
   if (reads === undefined) return null;
   const { answered, longestGap: gap, openGaps } = reads;
@@ -124,7 +124,10 @@ function keysOf(gap: Gap): string {
   return gap.regions.length === 0 ? 'all keys' : regionsNamed(regionsOf([gap]));
 }
 
-/** The oldest gap that is open at the end. One that is younger than an election timeout does not change the result. */
+/**
+ * Describes the oldest gap in service that is still open when the run ends. A gap younger than an election timeout does not change the
+ * result.
+ */
 function outageOf({ service, atMs }: Outcome): string | null {
   const gap = service.gaps.find(({ untilMs }) => untilMs === null);
   if (gap === undefined || service.stalled) return null;
@@ -150,7 +153,7 @@ function deliveryLine(each: Delivery): string {
   const parts = [
     `${kind === 'view' ? 'view ' : ''}${id} ${starting && state === 'following' ? 'starting' : state}${hasError ? '' : since}`,
     ...(lagMs === null ? [] : [`${span(lagMs)} ${kind === 'view' ? 'old' : 'behind'}`]),
-    // One that is stuck may owe a schema change or a watermark, which are no keys.
+    // Do not say "lacks nothing" of a stuck changefeed or view: it may lack a schema change or a watermark, which are not keys.
     ...(lacking === null || (lacking === 0 && isStuck(each)) ? [] : [lack]),
     ...(overtaken === undefined ? [] : [`${counted(overtaken, 'key')} behind the checkpoint after a scan`]),
     ...harmParts(each),
@@ -253,7 +256,10 @@ function namesOfKinds(some: readonly Delivery[]): string[] {
   });
 }
 
-/** How `compare` ends: a line for what is better in b, and then one for what is worse. With more failed writes, b is not called better. */
+/**
+ * Formats the verdict of `compare`: a line for what is better in b, then one for what is worse. If more writes failed in b, it is not
+ * called better.
+ */
 export function effectsText(effects: readonly Effect[], a: Outcome, b: Outcome, isTooSoon: boolean): string {
   const failsMore = effects.some((each) => each.figure === 'failedWrites' && each.b > each.a);
   const lines = (failsMore ? ['worse', 'ahead on other figures'] : ['better', 'worse']).flatMap((way) =>

@@ -116,7 +116,7 @@ describe('compare', () => {
 
 describe('sweep', () => {
   test('says how many seeds it judged', async () => {
-    // Some seeds have written their first syncpoint by then.
+    // Some seeds have written their first syncpoint by the time of the disaster.
     const { code, out } = await real('sweep', 'dr-undo', '--seeds', '0..7', '--do', 'at=3.1s disaster');
     expect([code, lastLines(out)]).toEqual([
       0,

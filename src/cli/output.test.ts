@@ -109,7 +109,7 @@ test('a closed pipe leaves the verdict as it is, and ends a trace early', async 
   expect(failed.code).toBe(1);
   expect(failed.err).toMatch(/^why it broke: \S+\n$/);
   expect(await run(SHORT, 'EPIPE')).toMatchObject({ code: 0, err: '' });
-  // The whole hour would take minutes.
+  // The run must stop when the pipe closes: the whole simulated hour would take minutes.
   expect(await run(['trace', 'first-light', '--until', '1h'], 'EPIPE')).toMatchObject({ code: 0, err: '' });
 });
 

@@ -13,12 +13,12 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-/** Serves the built page in `folder` to this machine. */
+/** Serves the built page in `folder` on localhost. */
 export function listenWithPage(folder: string, port: number): ReturnType<typeof listen> {
   const files = filesIn(folder);
   return listen(port, ({ url = '/' }, response) => {
     const [asked = '/'] = url.split('?');
-    // The page mends a link whose `#` somebody has escaped.
+    // Serve the page for a link whose `#` was escaped too: the page repairs it.
     const name = asked === '/' || asked.startsWith('/%23') ? '/index.html' : asked;
     const body = files.get(name);
     response.writeHead(body === undefined ? 404 : 200, {
@@ -29,7 +29,7 @@ export function listenWithPage(folder: string, port: number): ReturnType<typeof 
   });
 }
 
-/** Read at the start, so no request ever names a file on the disk. */
+/** Reads all of the page's files at the start, so that no request's path is ever looked up on the disk. */
 function filesIn(folder: string): ReadonlyMap<string, Uint8Array> {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter(
     (name) => path.extname(name) !== '',

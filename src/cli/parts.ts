@@ -9,7 +9,7 @@ import type { Thread } from './pool.ts';
 import type { AnswerOf, Task } from './tasks.ts';
 import type { FigureValues } from '../model/figure-table.ts';
 
-/** The engine as the headless runner uses it. */
+/** The part of the engine's API that the command line uses. */
 export type HeadlessEngine = Pick<
   Engine,
   | 'at'
@@ -32,12 +32,15 @@ export interface BenchFigure {
   readonly name: string;
   readonly value: number;
   readonly unit: string;
-  /** Null in the raft rows. `--json` once had figures of other libraries here, and scripts may still read the fields. */
+  /**
+   * Always null in the Raft benchmarks, and absent in others. `--json` once had results of other libraries here, and scripts may still read
+   * the fields.
+   */
   readonly etcd?: null;
   readonly raftRs?: null;
 }
 
-/** The parts that the runner puts together; `main.ts` names the real ones. */
+/** The dependencies that are injected into CLI commands, such as the engine and worker threads. `main.ts` supplies the real ones. */
 export interface Parts {
   createEngine(
     scenario: ScenarioDoc,
@@ -58,27 +61,27 @@ export interface Parts {
     readonly differences: readonly string[];
     readonly rewritten: string | null;
   };
-  /** Does one task on a thread that has done nothing else: what is measured there owes nothing to what came before. */
+  /** Runs one task on a new thread, so that its measurements are not affected by earlier work. */
   inFreshThread<T extends Task>(task: T): Promise<AnswerOf<T>>;
-  /** A thread that stays for many jobs of a hunt. */
+  /** Starts a thread that is reused for many jobs of a hunt. */
   readonly startThread: () => Thread;
-  /** The most that a thread's heap can keep alive. */
+  /** The most bytes that a thread's heap can keep alive. */
   readonly heapBytes: number;
-  /** Threads that the machine runs at once. */
+  /** How many threads the machine can run at once. */
   readonly cpus: number;
-  /** Does tasks on up to `jobs` threads; `onAnswer` hears of them in order, and ends the work with false, as `stop` does. */
+  /** Runs tasks on up to `jobs` threads. `onAnswer` gets the results in order. The work ends when it returns false or `stop` is aborted. */
   runTasks<T extends Task>(
     tasks: Iterable<T>,
     jobs: number,
     onAnswer: (answer: AnswerOf<T>) => boolean | Promise<boolean>,
     stop?: AbortSignal,
   ): Promise<void>;
-  /** What going back costs, on a run of so many simulated seconds; `note` is told how far it is. */
+  /** Measures the cost of seeking back in a run of this many simulated seconds. `note` gets progress messages. */
   benchSeek(
     now: () => number,
     seconds: number,
     note: (words: string) => void,
   ): Promise<Result<readonly BenchFigure[]>>;
-  /** A record as one line for people. */
+  /** Formats a trace record as one readable line. */
   describe(record: TraceRecord): string;
 }

@@ -1,12 +1,15 @@
 import type { HuntAnswer, HuntJob, RunJobs } from '../hunt/index.ts';
 
-/** A thread that does one job at a time. */
+/** A worker thread that runs one job of a hunt at a time. */
 export interface Thread {
   run(job: HuntJob): Promise<HuntAnswer>;
   close(): Promise<unknown>;
 }
 
-/** Threads that stay for a whole hunt. It hands out many short lists of jobs, and a new thread is slow for its first seconds. */
+/**
+ * A pool of threads that are reused for a whole hunt, because a hunt hands out many short lists of jobs and a new thread is slow for its
+ * first seconds.
+ */
 export class Pool {
   private readonly threads: Thread[] = [];
   private readonly idle: Thread[] = [];
@@ -21,7 +24,10 @@ export class Pool {
     stop?.addEventListener('abort', () => this.wake());
   }
 
-  /** It does not wait for jobs that are no longer wanted: their threads join the next list when they are free. */
+  /**
+   * Runs a list of jobs on the pool. Does not wait for jobs that are no longer wanted: their threads take jobs of the next list when they
+   * are free.
+   */
   readonly runJobs: RunJobs = async (jobs, onAnswer) => {
     const arrived: (readonly [HuntAnswer, number])[] = [];
     for (let given = 0, heard = 0; heard < jobs.length && this.stop?.aborted !== true;) {

@@ -12,12 +12,12 @@ import { SCENARIO_FLAGS } from './source.ts';
 
 import { digestOf } from './version.ts';
 
-/** What a sweep or a hunt spreads. */
+/** A sweep or a hunt that is to be split into shards for a scheduler. */
 export interface Work {
   readonly command: 'sweep' | 'hunt';
-  /** Null: the command names none. */
+  /** The scenario to run; null for a hunt that draws its own. */
   readonly scenario: ScenarioDoc | null;
-  /** The flags of each shard, beside those of the scenario and `--shard`. */
+  /** The flags of each shard, besides the scenario's flags and `--shard`. */
   readonly flags: readonly string[];
   readonly shardsMax: number;
   readonly threads: number;
@@ -37,37 +37,43 @@ export const JOB_FLAGS: FlagSpec = {
 
 export const wantsJob = (args: Args): boolean => Object.keys(JOB_FLAGS).some((flag) => args.has(flag));
 
-/** Work in shards, for a scheduler. */
+/** A sharded sweep or hunt, with everything that a scheduler's job file needs. */
 interface Job {
   readonly command: Work['command'];
-  /** Differs between jobs, so that their reports do not mix. */
+  /** The job's name. It differs between jobs, so that their reports do not get mixed up. */
   readonly name: string;
   /** The arguments of each shard, up to `--shard`. All are {@link PLAIN}. */
   readonly words: readonly string[];
   readonly shards: number;
   readonly threads: number;
-  /** How Raftide was started here. */
+  /** The shell command with which Raftide was started on this machine. */
   readonly program: string;
   readonly image: string;
 }
 
-/** `shardsMax`: Slurm's default MaxArraySize, and the limits of an Indexed Job and of a matrix. */
+/**
+ * The supported schedulers. `shardsMax` is Slurm's default MaxArraySize, the limit of a Kubernetes Indexed Job, and that of a GitHub
+ * matrix.
+ */
 const SCHEDULERS = new Map([
   ['slurm', { shardsMax: 1_001, write: slurm }],
   ['kubernetes', { shardsMax: 100_000, write: kubernetes }],
   ['github', { shardsMax: 256, write: github }],
 ]);
 
-/** Quotes are enough for these. Kubernetes expands `$(…)` and GitHub `${{ … }}` inside any quotes, and a line end leaves a YAML block. */
+/**
+ * Matches arguments that quoting makes safe in every job file. Kubernetes expands `$(…)` and GitHub `${{ … }}` inside any quotes, and a
+ * line break ends a YAML block.
+ */
 const PLAIN = /^[\w @%+=:,./#?&~[\]-]*$/;
 
-/** A run stops at a budget of 1 GB, and a thread needs some more. */
+/** The memory that a job requests per thread. A run stops at a budget of 1 GB, and its thread needs some more. */
 const MIB_PER_THREAD = 1_536;
 
-/** GitHub refuses a workflow whose `run` has more characters. */
+/** The most characters that GitHub accepts in a workflow's `run` step. */
 const GITHUB_STEP_MAX = 21_000;
 
-/** `--shards N --print SCHEDULER`: prints the file that does this work there, and runs nothing. */
+/** `--shards N --print SCHEDULER`: prints the job file that runs this sweep or hunt on that scheduler, and runs nothing. */
 export async function printJob(work: Work, args: Args, io: Io): Promise<Result<number>> {
   const { command, threads } = work;
   const within = command === 'sweep' ? ' for these seeds' : '';
@@ -105,13 +111,16 @@ export async function printJob(work: Work, args: Args, io: Io): Promise<Result<n
   return ok(0);
 }
 
-/** A story keeps its name and flags, which people can read. Anything else travels as a link, so no file has to get there. */
+/**
+ * Returns the arguments that name the scenario in a job. A story keeps its readable name and flags. Any other scenario is passed as a link,
+ * so no file has to be copied.
+ */
 async function scenarioWords(
   scenario: ScenarioDoc,
   flags: readonly string[],
   args: Args,
 ): Promise<Result<readonly string[]>> {
-  // A hunt has flags of its own by these names.
+  // Skip flags that are already passed: a hunt has flags of its own with the same names as a scenario's.
   const own = Object.keys(SCENARIO_FLAGS).filter((flag) => !flags.includes(flag));
   const typed = [...args.positional, ...flagWords(args, own)];
   // A URI may hold a secret, which a link leaves out.
@@ -123,7 +132,7 @@ async function scenarioWords(
     : fail('--print: the scenario is too large for the link that would carry it');
 }
 
-/** Picks the reports of shards that have found something. */
+/** A shell command that selects the reports of the hunt's shards that have found something. */
 const FOUND = `grep '"found":{'`;
 
 function slurm({ command, name, words, shards, threads, program }: Job): string {

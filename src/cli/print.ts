@@ -5,12 +5,12 @@ import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { Parts } from './parts.ts';
 
-/** A link without a moment is played from the beginning: this much is compared. */
+/** How much of a run is fingerprinted for a link without a moment, which plays from the beginning. */
 const BEGINNING_US = 10 * US_PER_S;
-/** A few seconds of work. The print ends where they are used up. */
+/** The most queue items that are run to fingerprint a link: a few seconds of work. The fingerprint ends there. */
 const ITEMS_MAX = 100_000;
 
-/** The print of a run up to the moment of its link; null where it cannot be run. */
+/** Returns the fingerprint digits of a run up to the moment of its link; null if the scenario cannot be run. */
 export function printOf(
   scenario: ScenarioDoc,
   at: SimTime | null,
@@ -23,7 +23,7 @@ export function printOf(
     built.value.advance(until, ITEMS_MAX);
     return built.value.print(until);
   } catch (error) {
-    // The link is wanted all the more.
+    // If the simulator hits a bug, the link is needed all the more, so go on without a fingerprint.
     if (error instanceof AssertionError) return null;
     throw error;
   }

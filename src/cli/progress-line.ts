@@ -1,10 +1,10 @@
 import type { Io } from './io.ts';
 
-/** A person's eye needs no more; a log file gets a line every five seconds. */
+/** How often progress is redrawn on a terminal, which is enough for the eye. A log file gets a line every five seconds. */
 const TERMINAL_EVERY_MS = 200;
 const LOG_EVERY_MS = 5_000;
 
-/** One line on stderr that is written over on a terminal and repeated now and then in a log. */
+/** A progress line on stderr: overwritten on a terminal, and repeated now and then in a log. */
 export class ProgressLine {
   private readonly startedMs: number;
   private lastMs: number;
@@ -18,7 +18,7 @@ export class ProgressLine {
     this.lastMs = this.startedMs;
   }
 
-  /** `line` is told the seconds that have passed. */
+  /** Shows progress if an update is due. `line` gets the elapsed seconds and returns the text. */
   update(line: (seconds: number) => string): void {
     if (!this.wanted) return;
     const now = this.io.now();

@@ -14,9 +14,9 @@ import { readJobs, readSeeds } from './seeds.ts';
 import type { FuzzTask } from './tasks.ts';
 
 const STANDARD_SEEDS = '0..9999';
-/** Small enough to keep all threads busy to the end, large enough not to be mostly talk between them. */
+/** How many seeds one task runs: few enough to keep all threads busy to the end, and enough that messages between threads cost little. */
 const SEEDS_PER_TASK = 50;
-/** A broken variant breaks hundreds of histories; nobody reads on after this many. */
+/** The most violations that are listed. With a rule off, hundreds of histories can fail. */
 const SHOWN_MAX = 20;
 
 export const RAFT_FUZZ: Command = {
@@ -42,8 +42,8 @@ export const RAFT_FUZZ: Command = {
 };
 
 /**
- * Random histories of the consensus core under every fault it must survive, checked at each step and then healed and
- * required to make progress.
+ * Runs random histories of the Raft core under every fault that it must survive. Each is checked at every step, then healed and required to
+ * make progress.
  */
 async function raftFuzz(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const seeds = readSeeds(args.value('--seeds') ?? STANDARD_SEEDS);

@@ -6,7 +6,7 @@ import { EXIT_FAILED, EXIT_OK } from './command.ts';
 import type { Io } from './io.ts';
 import type { Parts } from './parts.ts';
 
-/** A raft script is a few hundred lines. */
+/** The largest allowed size of a Raft script, which usually has a few hundred lines. */
 const SCRIPT_BYTES = 4 * 1_048_576;
 
 export const RAFT_INTERACTION: Command = {

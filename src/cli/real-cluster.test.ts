@@ -18,7 +18,10 @@ import { MIB } from '../model/settings/setting.ts';
 import { US_PER_S } from '../model/time.ts';
 import { hasMajority } from '../dump/voting.ts';
 
-/** The facts of a dump and its simulation share only the fitting of replicas to rules. Here they have to agree. */
+/**
+ * The findings about an imported cluster and its simulation share only the fitting of replicas to rules. These tests check that the two
+ * agree.
+ */
 
 function troubled(seed: number): string {
   const sketch = randomSketch(40, seed);
@@ -68,7 +71,8 @@ const started = (imported: ImportedCluster, outage?: Outage) =>
 test('the simulated PD gives each Region the reason of the facts', () => {
   const seen = new Set<string | null>();
   const healthy = randomSketch(80, 7);
-  // Lagging replicas recover within moments. A healthy cluster is asked later, when PD knows it from heartbeats alone.
+  // Clusters with problems are examined at once, because lagging replicas recover within moments. A healthy one is examined later, when PD
+  // knows it from heartbeats alone.
   const moments = [
     ...CLUSTERS.map(([, imported]) => [imported, 1] as const),
     ...[1, 4].map((seed) => [importedFrom(troubled(seed)), 1] as const),

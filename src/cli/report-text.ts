@@ -8,7 +8,7 @@ import { transactionsText } from './transactions-text.ts';
 import type { StreamReport } from '../model/streaming/rows.ts';
 import { timersText } from '../model/timers.ts';
 
-/** The report for people; the same figures as `--json`. */
+/** Formats a run's report as text, with the same values as `--json`. */
 export function reportText(report: Report): string {
   const { workload, downstream, operations, traffic } = report;
   const speed =
@@ -87,7 +87,7 @@ export function reportText(report: Report): string {
   return `${sections.join('\n\n')}\n`;
 }
 
-/** What each reader got, then how it was served and at what price. */
+/** Formats two tables: what each reader got, and how its reads were served and at what cost. */
 function readersText(readers: readonly ReaderReport[]): string[] {
   const time = (ms?: number) => (ms === undefined ? '—' : milliseconds(ms));
   const got = readers.map(

@@ -5,7 +5,7 @@ import { SEEDS_MAX, WHOLE } from '../headless/sweep-report.ts';
 
 const JOBS_MAX = 256;
 
-/** `0..999` or a single seed. */
+/** Parses `--seeds`: a range such as `0..999`, or a single seed. */
 export function readSeeds(text: string): Result<Seeds> {
   const match = /^(\d{1,15})(?:\.\.(\d{1,15}))?$/.exec(text);
   if (match === null) return fail(`--seeds: expected a range such as 0..999, got ${JSON.stringify(text)}`);
@@ -17,7 +17,7 @@ export function readSeeds(text: string): Result<Seeds> {
   return ok({ from, to });
 }
 
-/** How many threads: `--jobs`, or as many as the machine has. */
+/** Parses `--jobs`, the number of threads. Returns `standard` if the flag is not given. */
 export function readJobs(text: string | null, standard: number): Result<number> {
   if (text === null) return ok(standard);
   const jobs = /^\d{1,3}$/.test(text) ? Number(text) : 0;

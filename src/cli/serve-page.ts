@@ -26,7 +26,7 @@ export const SERVE: Command = {
   run: servePage,
 };
 
-/** Serves the page that a package has beside its runner, until the process is ended. */
+/** Serves the page that is bundled with an installed package, until the process ends. */
 async function servePage(args: Args, io: Io): Promise<Result<number>> {
   const word = args.value('--port') ?? process.env['PORT'] ?? DEFAULT_PORT;
   if (!/^\d{1,5}$/.test(word) || Number(word) > 65_535)

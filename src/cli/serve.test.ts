@@ -11,7 +11,7 @@ import { engineOf, storyOf } from '../engine/testing.ts';
 import type { Served } from './io.ts';
 import { serve } from './serve.ts';
 
-/** `.ci/run` installs it, and says by this variable that nothing may be skipped. */
+/** True if Prometheus is not installed. `.ci/run` installs it, and sets `NEEDS_PROGRAMS` so that no test is skipped. */
 const absent = spawnSync('prometheus', ['--version']).error !== undefined;
 const skipped = absent && env['NEEDS_PROGRAMS'] === undefined;
 
@@ -38,7 +38,7 @@ test.skipIf(skipped)(
     const folder = mkdtempSync(join(tmpdir(), 'raftide-prometheus-'));
     const targets = [{ targets: [`127.0.0.1:${port}`] }];
     const job = { job_name: 'raftide', honor_labels: true, scrape_interval: '1s', static_configs: targets };
-    // All that is JSON is YAML.
+    // Any JSON is valid YAML.
     writeFileSync(join(folder, 'prometheus.yml'), JSON.stringify({ scrape_configs: [job] }));
     const prometheus = spawn(
       'prometheus',

@@ -8,7 +8,7 @@ const PROBLEMS: Readonly<Record<string, string>> = {
   EACCES: 'may not be used',
 };
 
-/** Answers every question at `/metrics` with `text`; nobody but this machine can ask. */
+/** Starts an HTTP server on localhost that answers every request for `/metrics` with `text()`. */
 export function serve(port: number, text: () => string): Promise<Served | { readonly problem: string }> {
   return listen(port, (request, response) => {
     const found = request.url === '/metrics';
@@ -17,7 +17,7 @@ export function serve(port: number, text: () => string): Promise<Served | { read
   });
 }
 
-/** On this machine only. */
+/** Starts an HTTP server that listens on localhost only. */
 export function listen(
   port: number,
   answer: RequestListener,

@@ -1,4 +1,4 @@
-/** A command as a POSIX shell reads it back, word for word. */
+/** Joins arguments into a command line, quoted so that a POSIX shell reads the same arguments back. */
 export function shellLine(words: readonly string[]): string {
   return words
     .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`))

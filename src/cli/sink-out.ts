@@ -1,10 +1,10 @@
 import type { Io } from './io.ts';
 import type { HeadlessEngine } from './parts.ts';
 
-/** Makes the folder of `--sink-out` before the run begins. Returns what went wrong, or null. */
+/** Creates the folder of `--sink-out` before the run begins. Returns an error message, or null. */
 export async function prepareOut(folder: string | null, io: Io): Promise<string | null> {
   if (folder === null) return null;
-  // An unset shell variable gives an empty name, which would aim at the root of the disk.
+  // An unset shell variable gives an empty name, which would write to the root of the file system.
   if (folder.trim() === '') return '--sink-out: expected the name of a folder, got nothing';
   const made = await io.makeFolder(folder);
   if ('problem' in made) return `--sink-out: ${folder}: ${made.problem}`;
@@ -13,7 +13,10 @@ export async function prepareOut(folder: string | null, io: Io): Promise<string 
   return null;
 }
 
-/** `--sink-out DIR`: what changefeeds wrote to queues, object stores and databases, as files there. Returns what went wrong, or null. */
+/**
+ * `--sink-out DIR`: saves what changefeeds wrote to queues, object stores and databases as files in that folder. Returns an error message,
+ * or null.
+ */
 export async function writeOut(
   folder: string | null,
   engine: Pick<HeadlessEngine, 'written'>,
@@ -21,7 +24,7 @@ export async function writeOut(
 ): Promise<string | null> {
   if (folder === null) return null;
   const files = engine.written();
-  // The engine's paths are safe already. A mistake there must still not cost somebody a file.
+  // The engine's paths are already safe. Check again anyway, so that a mistake there cannot overwrite a file outside the folder.
   const outside = files.find(({ path }) => path.split(/[/\\]/).includes('..'));
   if (outside !== undefined) return `--sink-out: ${outside.path} lies outside ${folder}; nothing was written`;
   for (const { path, text } of files) {

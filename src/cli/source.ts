@@ -71,27 +71,27 @@ export const ONE_RUN_FLAGS: FlagSpec = {
 export interface Source {
   readonly scenario: ScenarioDoc;
   readonly viewpoint: Viewpoint;
-  /** Says nothing where flags make another run of it. */
+  /** What the scenario's link says about its sender's run. `NO_ORIGIN` if there is no link, or if flags change the run. */
   readonly origin: LinkOrigin;
   readonly droppedSecrets?: readonly string[] | undefined;
-  /** The step of the course that its link names. */
+  /** The step of the course that the scenario's link names. */
   readonly step?: Address;
-  /** It is a seed of `--nemesis`. */
+  /** True if the scenario has the random faults that `--nemesis` adds for its seed. */
   readonly isTrial?: boolean;
 }
 
 const NO_LINK = { viewpoint: NO_VIEWPOINT, origin: NO_ORIGIN };
-/** Without them a run is the same as far as it goes. */
+/** The flags that change what happens in a run. Without them, a run is the same as its link's for as long as it lasts. */
 const CHANGING_FLAGS = ['--seed', '--set', '--on', '--off', '--do'];
 
 interface LoadOptions {
-  /** A link with `break` gives the run without that rule, which the flags then change. By default it gives its saved scenario. */
+  /** If true, a link with `break` loads the run without that rule, before flags are applied. By default it loads the link's saved scenario. */
   readonly breaksRule?: boolean;
-  /** The checks that judge a seed of `--nemesis`. */
+  /** The ids of the checks that judge the run when `--nemesis` is given. */
   readonly checks?: readonly string[] | undefined;
 }
 
-/** The scenario that `word` names (library id, JSON file, link) with the overrides of the flags. */
+/** Loads the scenario that `word` names (a library id, a JSON file or a link), and applies the flags to it. */
 export async function loadSource(
   word: string,
   args: Args,
@@ -118,7 +118,7 @@ export async function loadSource(
   return ok({ ...timed.value, scenario: scenario.value, viewpoint: { ...viewpoint, clicks }, origin });
 }
 
-/** A link with `break` shows its run without that rule, or else the rule's story. */
+/** For a link with `break`, switches that rule off: in the link's own run if the rule concerns it, and otherwise in the rule's story. */
 function withoutBrokenRule(source: Source, io: Io): Result<Source> {
   const rule = GUARDED_RULES.find(({ id }) => id === source.viewpoint.brokenRule);
   if (rule === undefined) return ok(source);
@@ -129,7 +129,7 @@ function withoutBrokenRule(source: Source, io: Io): Result<Source> {
   return ok({ ...source, scenario: sides.value.broken, origin: NO_ORIGIN });
 }
 
-/** The source on the timers of `--timers`. */
+/** Converts the scenario to the timers that `--timers` names. */
 function onTimers(source: Source, args: Args, io: Io): Result<Source> {
   const given = args.value('--timers');
   if (given === null) return ok(source);
@@ -154,7 +154,10 @@ function onTimers(source: Source, args: Args, io: Io): Result<Source> {
   });
 }
 
-/** The scenario of the command line. With `--nemesis` it has all the steps that a sweep adds for its seed, and ends where that does. */
+/**
+ * Loads the scenario of the command line. With `--nemesis` it gets all the commands that a sweep adds for its seed, and ends where that
+ * sweep's run does.
+ */
 export async function loadRun(args: Args, io: Io, options: LoadOptions = {}): Promise<Result<Source>> {
   const source = await loadSource(args.positional[0] ?? '', args, io, options);
   if (!source.ok || !args.has('--nemesis')) return source;
@@ -235,7 +238,7 @@ function override({ scenario: start, viewpoint }: Source, args: Args): Result<Sc
   return ok(untilUs === scenario.untilUs ? scenario : { ...scenario, untilUs });
 }
 
-/** A moment given by a flag such as `--until 60s`; null when it is absent. */
+/** Parses the simulated time of a flag such as `--until 60s`; null if the flag is not given. */
 export function readMoment(flag: string, args: Args, least = 1): Result<SimTime | null> {
   const text = args.value(flag);
   if (text === null) return ok(null);

@@ -1,4 +1,4 @@
-/** Rows as aligned columns, two blanks apart; columns named in `right` are set flush right. */
+/** Formats rows as aligned columns, two spaces apart. The columns whose indexes are in `right` are right-aligned. */
 export function table(rows: readonly (readonly string[])[], right: readonly number[] = []): string {
   const widths: number[] = [];
   for (const row of rows)
@@ -13,12 +13,12 @@ export function table(rows: readonly (readonly string[])[], right: readonly numb
     .join('\n');
 }
 
-/** `1234567` as `1 234 567`. */
+/** Formats a number with its digits in groups of three: `1234567` as `1 234 567`. */
 export function grouped(value: number): string {
   return String(value).replace(/\B(?=(\d{3})+$)/g, ' ');
 }
 
-/** Breaks at blanks so that no line is longer than `width`; following lines are indented by `indent`. */
+/** Wraps text at spaces so that no line is longer than `width`. Lines after the first are indented by `indent`. */
 export function wrap(text: string, width: number, indent: number): string {
   const lines: string[] = [];
   let line = '';

@@ -15,7 +15,7 @@ import type { BenchFigure } from './parts.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
 
-/** Random histories of the raft core, both ends of the range in it. */
+/** A task that runs random histories of the Raft core, for the seeds `from` to `to` inclusive. */
 export interface FuzzTask {
   readonly kind: 'raft-fuzz';
   readonly from: number;
@@ -23,45 +23,45 @@ export interface FuzzTask {
   readonly off: readonly RuleId[];
 }
 
-/** One run of a rule's story, at most until one of the `wanted` checks is violated. */
+/** A task that runs a rule's story once, and stops early if one of the `wanted` checks is violated. */
 export interface ExhibitTask {
   readonly kind: 'exhibit';
   readonly scenario: ScenarioDoc;
   readonly wanted: readonly string[];
 }
 
-/** One run of a hunt. */
+/** A task that does one run of a hunt. */
 export interface HuntTask {
   readonly kind: 'hunt';
   readonly job: HuntJob;
 }
 
-/** One run of a layout. */
+/** A task that does one run of a cluster layout, for `layouts`. */
 export interface LayoutTask {
   readonly kind: 'layout';
   readonly job: LayoutJob;
 }
 
-/** One run of a trade-off. */
+/** A task that runs one point of a trade-off curve, for `vary`. */
 export interface PointTask {
   readonly kind: 'point';
   readonly scenario: ScenarioDoc;
 }
 
-/** One row of the benchmark of the consensus core. */
+/** A task that runs one benchmark of the Raft core. */
 export interface RaftBenchTask {
   readonly kind: 'raft-bench';
   readonly row: string;
   readonly runs: number;
 }
 
-/** A failure means that the cluster cannot be built. */
+/** The result of one seed of a sweep. An error means that the cluster cannot be built. */
 export type SweepAnswer = Result<Trial>;
 
-/** Ids of the checks that were violated. */
+/** The result of an exhibit task, with the ids of the violated checks. */
 export type ExhibitAnswer = Result<Shown>;
 
-/** A piece of long work that another thread can do: plain data there and back. */
+/** A piece of long work that a worker thread can do. Tasks and their results are plain data. */
 export type Task =
   | FuzzTask
   | SweepTask
@@ -87,7 +87,7 @@ export type AnswerOf<T extends Task> = T extends FuzzTask
               ? InspectAnswer
               : SweepAnswer;
 
-/** Does one task on this thread. */
+/** Runs one task on the current thread. */
 export function doTask<T extends Task>(task: T): AnswerOf<T>;
 export function doTask(task: Task): AnswerOf<Task> {
   switch (task.kind) {
@@ -110,7 +110,7 @@ export function doTask(task: Task): AnswerOf<Task> {
   }
 }
 
-/** CPU time, which other programs do not add to. */
+/** Returns this process's CPU time in ms, which other programs do not affect. */
 export function cpuMs(): number {
   const { user, system } = cpuUsage();
   return (user + system) / 1_000;

@@ -15,7 +15,7 @@ import type { HeadlessEngine, Parts } from './parts.ts';
 import type { AnswerOf, Task } from './tasks.ts';
 import { doTask } from './tasks.ts';
 
-/** An engine that moves in steps of a second and says in its report what it was asked to run. */
+/** A fake engine that advances in steps of a second, and whose report echoes the scenario that it was given. */
 class FakeEngine implements HeadlessEngine {
   at = 0;
   ended = false;
@@ -154,11 +154,11 @@ export interface Outcome {
   readonly out: string;
   readonly err: string;
   readonly scenarios: readonly ScenarioDoc[];
-  /** Files that it wrote. */
+  /** The files that the command wrote, by path. */
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** Runs a command line with an engine that only counts seconds, unless it shall be `real`; tasks for threads are really done. */
+/** Runs a command line in a test, with a fake engine that only counts seconds unless `real` is set. Tasks for threads are really run. */
 export async function cli(
   argv: readonly string[],
   options: {
@@ -167,9 +167,9 @@ export async function cli(
     build?: string;
     real?: boolean;
     heapBytes?: number;
-    /** A thread that inspects runs out of memory. */
+    /** If true, the thread of an `inspect` task runs out of memory. */
     fillsHeap?: boolean;
-    /** Ctrl-C comes when so many tasks are done. */
+    /** Simulates Ctrl-C after this many tasks are done. */
     interruptAfter?: number;
   } = {},
 ): Promise<Outcome> {

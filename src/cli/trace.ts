@@ -17,11 +17,11 @@ import { jsonOf, perfetto, record, shiviz, SHIVIZ_REGEX } from '../engine/export
 import type { Source } from './source.ts';
 import { loadRun, ONE_RUN_FLAGS, ONE_SCENARIO } from './source.ts';
 
-/** Characters gathered before they are written: large enough to be fast, small enough to stay in memory. */
+/** How many characters of output are buffered before they are written: enough to be fast, and few enough to use little memory. */
 const CHUNK_CHARS = 65_536;
 const CHUNK_LINES = 500;
 
-/** `text` and `jsonl` are written while the run goes on; the others need the whole run first. */
+/** The values of `trace --format`. `text` and `jsonl` are written during the run; the others need the whole run first. */
 const FORMATS = ['text', 'jsonl', 'perfetto', 'shiviz', 'jepsen'];
 
 export const TRACE: Command = {
@@ -142,7 +142,7 @@ function textLine(each: TraceRecord, parts: Parts): string {
   return `${formatMoment(each.at).padStart(12)}  ${(each.by === '' ? '·' : each.by).padEnd(12)}  ${parts.describe(each)}\n`;
 }
 
-/** `raft.*,client.acked` as the set of kinds; null stands for all. */
+/** Parses `--kinds raft.*,client.acked` into a set of event kinds; null means all kinds. */
 function readKinds(text: string | null): Result<ReadonlySet<string> | null> {
   if (text === null) return ok(null);
   const kinds = new Set<string>();

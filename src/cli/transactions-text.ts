@@ -10,7 +10,7 @@ const REASONS = {
   other: 'another error',
 } as const;
 
-/** The sections of `run` about transactions. */
+/** Formats the sections about transactions in the report of `run`. */
 export function transactionsText({ committed, aborted, lockWait, named }: TransactionsReport): string[] {
   const counted = <K extends string>(
     counts: Readonly<Record<K, number>>,

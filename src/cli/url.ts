@@ -34,7 +34,10 @@ export const URL_COMMAND: Command = {
   run: url,
 };
 
-/** A step's short link keeps its stop or question, but stands only for an unchanged run. */
+/**
+ * Returns the course step that the scenario's link names, unless a flag other than `--base` is given. A step's short link keeps its stop or
+ * question, but is valid only for an unchanged run.
+ */
 function unchangedStep({ step }: Source, args: Args) {
   return Object.keys(URL_COMMAND.flags).some((flag) => flag !== '--base' && args.has(flag)) ? null : step;
 }

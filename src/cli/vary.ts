@@ -94,7 +94,7 @@ async function vary(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   );
 }
 
-/** A link of the page's Trade-off brings its flags. */
+/** Reads the plan of `vary`. A link to the page's Trade-off supplies the defaults of the flags. */
 async function readPlan(args: Args, io: Io): Promise<Result<VaryPlan>> {
   const source = await loadSource(args.positional[0] ?? '', args, io);
   if (!source.ok) return source;

@@ -3,14 +3,14 @@ import { readFileSync } from 'node:fs';
 import { RELEASE } from '../model/release.ts';
 
 /**
- * The release and a digest of this build, since two commits of one release may play a seed differently. In the bundle this file
- * is the whole command line, and it names the engine's files by their contents.
+ * Returns the release and a digest of this build, since two commits of one release may run a seed differently. Hashing this file is enough:
+ * in the bundle it is the whole command line, and it imports the engine's files by content-hashed names.
  */
 export function version(): string {
   return `${RELEASE}+${digestOf(readFileSync(new URL(import.meta.url), 'utf8'))}`;
 }
 
-/** Tells texts apart; it is no signature. */
+/** Returns a short hash that tells texts apart. It is not a signature. */
 export function digestOf(text: string): string {
   return createHash('sha256').update(text).digest('hex').slice(0, 12);
 }

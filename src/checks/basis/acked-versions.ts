@@ -4,33 +4,33 @@ import type { EventOf, TraceRecord } from '../../model/trace.ts';
 import type { Basis } from './basis.ts';
 import { ListChunks } from './chunks.ts';
 
-/** What a key held from `ts` on. */
+/** A version of a key: the value that the key holds from `ts` on. */
 export interface AckedVersion {
   readonly ts: number;
-  /** Null: deleted. */
+  /** Null if this version deletes the key. */
   readonly value: string | null;
 }
 
 export const NEVER_WRITTEN: AckedVersion = { ts: 0, value: null };
 
-/** A version of the upstream cluster that nobody had seen take effect. */
+/** Called with each version of an upstream key when the trace first shows that it took effect. */
 export type Visit = (key: number, version: AckedVersion) => void;
 
-/** Of every upstream key what a client was told is written, and what took effect since then without anybody being told. */
+/** Tracks, for each upstream key, the newest acknowledged version and the newer versions that took effect but are not acknowledged. */
 export class AckedVersions {
   static readonly kinds = ['client.invoked', 'client.acked', 'client.failed', 'client.unknown'] as const;
 
   private acked = new ListChunks<AckedVersion>();
-  /** Few keys have any at a time. */
+  /** By key: the versions that took effect after the newest acknowledged one. Few keys have any at a time. */
   private unacked = new InFlight<number, readonly AckedVersion[]>();
-  /** Of each write whose outcome is not known: its value. */
+  /** By request id: the value of each write whose outcome is not known yet. */
   private begun = new InFlight<number, string | null>();
 
-  /** The newest record, and the versions that it made known. */
+  /** The number of the last trace record observed. `news` has the versions which that record showed to have taken effect. */
   private newest = -1;
   private news: readonly { readonly key: number; readonly version: AckedVersion }[] = EMPTY;
 
-  /** Call with each record. Several may: each is told the same, and the work is done once. */
+  /** Call with each trace record. Several checks may pass the same record: each gets the same versions, and the work is done once. */
   observe(record: TraceRecord, basis: Basis, visit: Visit): void {
     if (record.n !== this.newest) this.take(record, basis);
     for (const { key, version } of this.news) visit(key, version);
@@ -59,12 +59,12 @@ export class AckedVersions {
     }
   }
 
-  /** The newest version that somebody was told of. */
+  /** Returns the newest version of the key that was acknowledged to a client. */
   floorOf(key: number): AckedVersion {
     return this.acked.get(key) ?? NEVER_WRITTEN;
   }
 
-  /** Versions above the floor that took effect. */
+  /** Returns the versions of the key that took effect and are newer than its last acknowledged version. */
   newerOf(key: number): readonly AckedVersion[] {
     return this.unacked.get(key) ?? EMPTY;
   }

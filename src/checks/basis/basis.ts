@@ -17,10 +17,10 @@ import { RegionRows } from './region-rows.ts';
 import { CAUSAL_TS } from '../../model/settings/causal-ts.ts';
 import { TXN } from '../../model/settings/txn.ts';
 
-/** With the real settings: 20 s, 10 s, 2 s, and one for the way. */
+/** The default of `watchdogUs`: a lock-resolution lag of 20 s, an interval of 10 s and a tick of 2 s, plus 1 s for the messages. */
 const WATCHDOG_US = 33 * US_PER_S;
 
-/** What a document says that a changefeed shall do. Keys are user keys. */
+/** A changefeed as the scenario document defines it. Its keys are user keys, not encoded keys. */
 export interface PlannedChangefeed extends Precautions {
   readonly id: ChangefeedId;
   readonly startKey: string;
@@ -44,11 +44,11 @@ export function changefeedHolds(
   );
 }
 
-/** What the checks of one run have in common, worked out once for all of them. */
+/** The state that all checks of one run share, so that it is derived from the trace only once. */
 export class Basis {
-  /** How long a capture may take to end a lock that holds a resolved ts and whose time is over. */
+  /** How long a capture may take to resolve an expired lock that holds back a resolved ts. */
   readonly watchdogUs: number;
-  /** Only grows, and a key keeps its number: copies share it. */
+  /** Numbers the user keys. The table only grows and a key keeps its number, so clones share it. */
   readonly keys: KeyTable;
   readonly rows: RegionRows;
   readonly writes: EffectiveWrites;
@@ -58,20 +58,20 @@ export class Basis {
   readonly choices: Choices;
   readonly lost: LostWrites;
   readonly owed: OwedTables;
-  /** There are tables and a second cluster: the two may be compared as of a moment of the past. */
+  /** True if the run has tables and a downstream cluster, so that the two clusters may be compared as of a past timestamp. */
   readonly hasPoints: boolean;
   /** The greatest staleness that the document gives a reader; null without readers. */
   stalenessUs: number | null = null;
-  /** How long transactions may wait for each other in a cycle. */
+  /** How long a deadlock between transactions may last. */
   deadlockUs = 2 * TXN.lockWaitUs.real;
-  /** Stores cache at least as many timestamps as in the stories. */
+  /** True if stores cache at least as many timestamps as they do in the library's stories. */
   hasUsualCache = true;
 
   constructor(
     watchdogUs = WATCHDOG_US,
     hasPoints = true,
     readonly changefeeds: readonly PlannedChangefeed[] = [],
-    /** Raft's shortest election timeout; 0 where it is not known. */
+    /** Raft's shortest election timeout; 0 if it is not known. */
     readonly electionUs = 0,
     /** The tables that the run begins with. */
     catalogue = ACCOUNTS_ONLY,
@@ -105,7 +105,7 @@ export class Basis {
     this.owed = from.owed.clone(this.writes);
   }
 
-  /** For a run with these settings. */
+  /** Creates the shared state of the checks for a run with these settings. */
   static of(
     { ticdc, raft, causalTs, txn }: SystemConfig,
     hasPoints: boolean,
@@ -127,7 +127,7 @@ export class Basis {
     return basis;
   }
 
-  /** Changefeeds run in both directions. */
+  /** True if changefeeds replicate in both directions. */
   get bdrMode(): boolean {
     return this.changefeeds.some(({ bdrMode }) => bdrMode === true);
   }

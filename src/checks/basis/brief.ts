@@ -2,7 +2,7 @@ import { excerpt } from '../../model/excerpt.ts';
 
 const CHARS_MAX = 24;
 
-/** A value as a violation tells it: its beginning, unless that is also the beginning of the `other` value that it is compared with. */
+/** Shortens a value for a violation's message. Keeps its beginning, unless the `other` value that it is compared with begins the same way. */
 export function brief(value: string | null, other: string | null = null): string | null {
   return value === null ? null : excerpt(value, CHARS_MAX, [other]);
 }

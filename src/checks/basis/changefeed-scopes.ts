@@ -9,19 +9,19 @@ import type { Ts } from '../../model/ts.ts';
 import { maxTs, minTs, TS_ZERO } from '../../model/ts.ts';
 import type { OwedTables } from './owed-tables.ts';
 
-/** What a changefeed has promised to carry: the changes of these keys after `startTs`. */
+/** What a changefeed must replicate: the changes in this key range after `startTs`. */
 export interface Scope extends KeyRange {
   readonly changefeed: ChangefeedId;
-  /** False until it subscribed something: then its range is not known, and the whole key space is assumed. */
+  /** False until the changefeed's first subscription. Until then its range is not known, and the whole key space is assumed. */
   readonly subscribed: boolean;
   readonly startTs: Ts;
 }
 
 /**
- * The scope of each changefeed, learned from what it does. The range is the hull of everything it subscribed,
- * so that a hole between subscriptions stays inside; the start is the smallest checkpoint it ever asked from
- * (or its first own checkpoint, as long as it has not subscribed). An operator who overwrites the checkpoint moves the start there.
- * In a document with tables the range counts only for raw keys: `OwedTables` knows the rows.
+ * The key range and start ts of each changefeed, learned from the trace. The range is the hull of everything that the changefeed subscribed
+ * to, so a hole between subscriptions stays inside. The start is the smallest checkpoint that it ever subscribed from (or its first own
+ * checkpoint, until it subscribes). An operator who overwrites the checkpoint moves the start there. In a document with tables the range
+ * counts only for raw keys: `OwedTables` decides for rows.
  */
 export class ChangefeedScopes {
   static readonly kinds = [
@@ -34,17 +34,20 @@ export class ChangefeedScopes {
   ] as const;
 
   private scopes = new Map<ChangefeedId, Scope>();
-  /** What they still do has been on its way, and promises nothing. */
+  /** Changefeeds that were removed or have finished. Their later events were already in flight, and promise nothing. */
   private removed = new Set<ChangefeedId>();
-  /** They write somewhere else, and owe the downstream cluster nothing. */
+  /** Changefeeds whose sink is not TiKV. They need not replicate anything to the downstream cluster. */
   private elsewhere = new Set<ChangefeedId>();
-  /** Checkpoints that an operator has set: a subscription from before, which was still on its way, owes nothing older. */
+  /**
+   * Checkpoints that an operator has set, by changefeed. An earlier subscription that was still in flight cannot move the start before
+   * them.
+   */
   private overwritten = new Map<ChangefeedId, Ts>();
-  /** The cluster that changefeeds read: the second one after a switchover. */
+  /** The cluster that changefeeds read from: upstream, or the other cluster after a switchover. */
   source: ClusterName = 'upstream';
-  /** Grows with every change. */
+  /** Incremented whenever a changefeed's scope changes. */
   version = 0;
-  /** One was removed, or has skipped changes: what it had copied stays downstream, and nobody keeps it up to date. */
+  /** True if a changefeed was removed or has skipped changes: what it had copied stays downstream, and is no longer kept up to date. */
   leftovers = false;
 
   get(changefeed: ChangefeedId): Scope | null {
@@ -55,7 +58,7 @@ export class ChangefeedScopes {
     return this.scopes.size;
   }
 
-  /** In the order they appeared. */
+  /** Returns the scopes of all changefeeds, in the order in which they first appeared. */
   all(): Scope[] {
     return [...this.scopes.values()];
   }
@@ -64,7 +67,7 @@ export class ChangefeedScopes {
     return [...this.scopes];
   }
 
-  /** True when this event shows a changefeed for the first time. */
+  /** Updates the scopes from an event. Returns true if the event shows a changefeed for the first time. */
   observe(event: TraceEvent): boolean {
     if (event.kind === 'changefeed.writes-to') this.onSink(event);
     if ('changefeed' in event && this.elsewhere.has(event.changefeed)) {
@@ -89,10 +92,10 @@ export class ChangefeedScopes {
     return event.kind === 'cdc.subscribed' && this.onSubscribed(event);
   }
 
-  /** True for the first sign of a changefeed. */
+  /** Returns true if this subscription is the first event that shows its changefeed. */
   private onSubscribed(event: EventOf<'cdc.subscribed'>): boolean {
     if (this.removed.has(event.changefeed)) return false;
-    // An undo reads the second cluster, and owes it nothing.
+    // Subscriptions of tools and jobs create no scope: an undo reads the downstream cluster, and need not replicate anything to it.
     if (event.capture.startsWith('tool-') || isJobChangefeed(event.changefeed)) return false;
     const { startKey, endKey } = event;
     const checkpointTs = maxTs(event.checkpointTs, this.overwritten.get(event.changefeed) ?? TS_ZERO);
@@ -120,7 +123,7 @@ export class ChangefeedScopes {
     return copy;
   }
 
-  /** What was promised for a sink that it had before ends with it. */
+  /** Ends a changefeed's scope when its sink changes to something other than TiKV. */
   private onSink({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
     if (writesToTikv(sink)) {
       this.elsewhere.delete(changefeed);
@@ -131,7 +134,7 @@ export class ChangefeedScopes {
     if (this.scopes.has(changefeed)) this.end(changefeed);
   }
 
-  /** Both clusters are equal at this moment, so nothing is left over. */
+  /** Ends all scopes at a switchover. Both clusters are equal at this moment, so no stale rows are left downstream. */
   private onReversed(): void {
     for (const changefeed of this.scopes.keys()) this.removed.add(changefeed);
     this.scopes.clear();
@@ -169,7 +172,7 @@ export class ChangefeedScopes {
   }
 }
 
-/** From this event on the changefeed owes nothing, and its name may stand for a new one. */
+/** True if the event removes a changefeed. From then on it need not replicate anything, and a new changefeed may take its name. */
 export function isRemoval(event: TraceEvent): boolean {
   return event.kind === 'changefeed.state-changed' && event.state === 'removed';
 }
@@ -178,7 +181,7 @@ export function wholeSpace(scope: Scope): boolean {
   return scope.startKey === '' && scope.endKey === '';
 }
 
-/** `ts`: the commit ts of the change. */
+/** True if the changefeed must replicate the change of `userKey` that was committed at `ts`. */
 export function scopeHolds(scope: Scope, userKey: string, ts: number, owed: OwedTables): boolean {
   return (
     owed.row(scope.changefeed, userKey, ts) ??

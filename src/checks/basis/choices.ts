@@ -17,24 +17,28 @@ import type { OwedTables } from './owed-tables.ts';
  *
  * - `skip`: a changefeed leaves changes out. Its checkpoint was moved forward, or it starts later than its predecessor ended.
  * - `second-writer`: a changefeed writes keys to a target to which another one writes them too.
- * - `foreign-feed`: a changefeed is pointed at the target of one of the document's. In a topic its watermarks speak for keys that it may not carry.
+ * - `foreign-feed`: a changefeed is pointed at the target of one of the document's changefeeds. In a topic its watermarks then cover keys
+ * that it may not replicate.
  * - `other-format`: a changefeed that views can read is updated to a protocol that they cannot.
  */
 export interface Choice {
   readonly kind: 'skip' | 'second-writer' | 'foreign-feed' | 'other-format';
   readonly changefeed: ChangefeedId;
-  /** See {@link targetOf}. */
+  /** The destination of the changefeed's sink, as {@link targetOf} names it. */
   readonly target: string;
   readonly cause: Cause;
 }
 
-/** The checks whose guarantee a choice forfeits, by the beginning of its target. What they find afterwards is its damage. */
+/**
+ * The checks whose guarantee an operator's choice forfeits, by the kind of choice and the prefix of its target. What those checks find
+ * afterwards is reported as damage, not as a violation.
+ */
 const FORFEITS: readonly { kind: Choice['kind']; target: string; checks: readonly string[] }[] = [
   { kind: 'skip', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   { kind: 'second-writer', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   { kind: 'foreign-feed', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
   { kind: 'other-format', target: 'kafka', checks: ['stream-content', 'stream-answer'] },
-  // The one that lags writes old versions over new ones.
+  // With two changefeeds on the same keys, the one that lags writes old versions over new ones.
   {
     kind: 'second-writer',
     target: 'tikv',
@@ -43,8 +47,8 @@ const FORFEITS: readonly { kind: Choice['kind']; target: string; checks: readonl
 ];
 
 /**
- * The checks that stay in force when an unsafe recovery has given history up: those of Raft and Regions judge the surviving
- * history, and the others do not depend on what was written.
+ * The checks that stay in force after an unsafe recovery has lost log entries. The checks of Raft and Regions judge the surviving history,
+ * and the others do not depend on what was written.
  */
 const OUTLIVE_LOST_HISTORY: readonly string[] = [
   ...[
@@ -87,36 +91,39 @@ interface Writer {
   readonly changefeed: ChangefeedId;
   readonly target: string;
   readonly suitsViews?: boolean;
-  /** The command that pointed it there; null if the document did. */
+  /** The command that pointed the changefeed at this target; null if the document did. */
   readonly cause: Cause | null;
-  /** The hull of its subscriptions. */
+  /** The smallest key range that covers all subscriptions of the changefeed; null before the first. */
   readonly range: KeyRange | null;
   readonly checkpoint: Ts;
 }
 
 const DOWNSTREAM = targetOf(DEFAULT_SINK);
 
-/** The choices of a run so far. Its lists and maps are replaced, never changed, so that copies share them. */
+/** Tracks the operator actions of a run that forfeit a guarantee. Its lists and maps are replaced, never mutated, so that clones share them. */
 export class Choices {
   all: readonly Choice[] = [];
-  /** An unsafe recovery has begun and not finished: it is under way, has failed, or ended with PD's leader. */
+  /** True if an unsafe recovery has begun and not finished: it is under way, has failed, or ended with PD's leader. */
   isRecovering = false;
-  /** The newest command of each action, and of each action with each thing that it names first. */
+  /** The newest command of each action, keyed both by the action alone and by the action with its first argument. */
   private commands: ReadonlyMap<string, Cause> = new Map();
   private lying: readonly { readonly id: string; readonly process: string; readonly cause: Cause | null }[] =
     [];
-  /** A disk that lied has lost what it had acknowledged. Every guarantee rests on disks that do not. */
+  /** The command that made a disk acknowledge writes falsely, once a crash has lost those writes. Every guarantee assumes honest disks. */
   private forgetful: Cause | null = null;
   private writers: ReadonlyMap<ChangefeedId, Writer> = new Map();
-  /** Writers that were removed or pointed elsewhere. */
+  /** Changefeeds that were removed or pointed at another target, with the target that they had. */
   private former: readonly Writer[] = [];
   private failed: readonly StoreId[] = [];
-  /** The newest unsafe recovery, the first that lost something, and the first whose stores went on running. */
+  /**
+   * The command of the newest unsafe recovery. `lostHistory` is the first that lost entries, and `splitBrain` the first whose removed
+   * stores kept running.
+   */
   private recovery: Cause | null = null;
   private lostHistory: Cause | null = null;
   private splitBrain: Cause | null = null;
 
-  /** `planned`: the sinks of the document's changefeeds. */
+  /** `planned` has the sink URIs of the document's changefeeds. */
   constructor(private readonly planned: readonly string[] = []) {}
 
   /** Call with each record, before any check sees it. */
@@ -178,24 +185,27 @@ export class Choices {
     }
   }
 
-  /** The newest command of an action; with `subject`, the newest whose statement names that first, such as a changefeed. */
+  /**
+   * Returns the newest command of an action. With `subject`, such as a changefeed, returns the newest one that names it as its first
+   * argument.
+   */
   command(action: ActionKind, subject?: string | number): Cause | null {
     return this.commands.get(subject === undefined ? action : `${action} ${subject}`) ?? null;
   }
 
-  /** The newest choice of a kind that concerns the target of a changefeed, or without one the downstream cluster. */
+  /** Returns the operator's newest choice of this kind that concerns the target of `changefeed`, by default the downstream cluster. */
   newest(kind: Choice['kind'], changefeed?: ChangefeedId): Choice | null {
     const target = changefeed === undefined ? DOWNSTREAM : this.writerOf(changefeed).target;
     return this.all.findLast((choice) => choice.kind === kind && choice.target === target) ?? null;
   }
 
-  /** The unsafe recovery under way has lost entries that were applied. Returns its command. */
+  /** Records that the current unsafe recovery has lost applied entries, and returns that recovery's command. */
   giveUpHistory(): Cause | null {
     this.lostHistory ??= this.recovery;
     return this.recovery;
   }
 
-  /** The action that forfeited the guarantee of a check; null while that stands. */
+  /** Returns the command that forfeited the guarantee of a check, or null if the guarantee still holds. */
   forfeiting(check: string): Cause | null {
     if (this.splitBrain !== null) return this.splitBrain;
     if (this.lostHistory !== null && !OUTLIVE_LOST_HISTORY.includes(check)) return this.lostHistory;
@@ -232,12 +242,12 @@ export class Choices {
     { changefeed, startKey, endKey, checkpointTs }: EventOf<'cdc.subscribed'>,
     owed: OwedTables,
   ): void {
-    // A subscription that was on its way when its changefeed ended.
+    // Ignore a subscription that was in flight when its changefeed ended.
     const ended = this.former.findLast((each) => each.changefeed === changefeed);
     const writer = this.writerOf(changefeed);
     if (!this.writers.has(changefeed) && ended !== undefined && !isNewer(writer, ended)) return;
     const range = writer.range === null ? { startKey, endKey } : hullOf(writer.range, { startKey, endKey });
-    // A filter leaves holes in the hull, and a new one may fill them.
+    // A table filter leaves holes in a changefeed's key range, and a new filter may fill them.
     const isKnown = writer.range?.startKey === range.startKey && writer.range.endKey === range.endKey;
     if (isKnown && !owed.hasFilter(changefeed)) return;
     this.set({ ...writer, range });
@@ -261,7 +271,7 @@ export class Choices {
       this.add('skip', writer, writer.cause);
   }
 
-  /** One that has named no sink writes to the downstream cluster. */
+  /** Returns the changefeed with its target. A changefeed that has named no sink writes to the downstream cluster. */
   private writerOf(changefeed: ChangefeedId): Writer {
     return (
       this.writers.get(changefeed) ?? {
@@ -292,7 +302,7 @@ function isNewer(a: Writer, b: Writer): boolean {
   return (a.cause?.command ?? -1) > (b.cause?.command ?? -1);
 }
 
-/** Equal for sinks that write to the same place: `tikv`, `mysql mysql-1`, `kafka kafka-1 bank`. */
+/** Names the destination of a sink URI, equally for all sinks that write to the same place: `tikv`, `mysql mysql-1`, `kafka kafka-1 bank`. */
 export function targetOf(sink: string): string {
   const parsed = parseSinkUri(sink);
   if (!parsed.ok) return sink;

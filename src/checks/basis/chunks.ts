@@ -11,7 +11,7 @@ interface Chunk<Data> {
   readonly data: Data;
 }
 
-/** Numbers by index; 0 where nothing was set. */
+/** A copy-on-write array of numbers. An index that was never set reads as 0. */
 export class NumberChunks {
   private static readonly SIZE = 512;
   private chunks: (Chunk<Float64Array> | undefined)[] = [];
@@ -42,7 +42,7 @@ export class NumberChunks {
   }
 }
 
-/** References by index; undefined where nothing was set. What is stored must be frozen. */
+/** A copy-on-write array of references. An index that was never set reads as undefined. Stored values must be immutable. */
 export class ListChunks<T> {
   private static readonly SIZE = 512;
   private chunks: (Chunk<(T | undefined)[]> | undefined)[] = [];
@@ -78,7 +78,7 @@ export class ListChunks<T> {
  */
 export class TripleChunks {
   private static readonly SIZE = 128;
-  /** The chunk written last, while it is this array's own: nearly every access is to the end of a log. */
+  /** The position of the chunk written last, cached while this array owns that chunk: nearly every access is to the end of a log. */
   private openAt = -1;
   private open: Int32Array | null = null;
   private chunks: (Chunk<Int32Array> | undefined)[] = [];

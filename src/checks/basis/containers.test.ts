@@ -52,7 +52,7 @@ describe('chunks', () => {
 describe('rows of Regions', () => {
   const columnsOf = (rows: RegionRows) => ({
     counts: rows.byPeer<{ count: number }>('counts', (value) => ({ ...value })),
-    // Stores as values: none may be taken for the beginning of a peer.
+    // The values are store ids on purpose: none may be mistaken for the cell that starts a peer's columns.
     others: rows.byPeer<number>('others'),
     visitors: rows.byRegion<number[]>('visitors', (value) => value.slice()),
   });

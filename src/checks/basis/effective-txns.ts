@@ -2,7 +2,7 @@ import type { EventOf, TraceEvent } from '../../model/trace.ts';
 import { EffectiveProposals } from './effective-writes.ts';
 import type { RegionRows } from './region-rows.ts';
 
-/** What a transaction's command does to one key. */
+/** A Raft proposal of a transaction for one key: a lock, prewrite, commit, rollback or heartbeat. */
 export type TxnStep =
   | EventOf<'txn.lock-proposed'>
   | EventOf<'txn.prewrite-proposed'>
@@ -10,7 +10,7 @@ export type TxnStep =
   | EventOf<'txn.rollback-proposed'>
   | EventOf<'txn.heart-beat-proposed'>;
 
-/** Tells which proposed locks, commits, rollbacks and heartbeats took effect. */
+/** Determines which proposed locks, commits, rollbacks and heartbeats took effect. */
 export class EffectiveTxns extends EffectiveProposals<TxnStep> {
   constructor(rows: RegionRows) {
     super(rows, 'txns');

@@ -6,10 +6,10 @@ import { isJobKey, isSyncpointKey, tableOfKey } from '../../model/record-key.ts'
 import type { EventOf, TraceEvent, TraceKind, TraceRecord } from '../../model/trace.ts';
 import type { ByRegion, RegionRows } from './region-rows.ts';
 
-/** A write: a raw one, or the commit of a transaction at one key. */
+/** A proposed write: a RawKV write, or the commit of a transaction at one key. */
 export type Proposal = EventOf<'raw.proposed'> | EventOf<'txn.commit-proposed'>;
 
-/** Anything whose fate is that of its log entry. */
+/** A proposal of any kind, which takes effect only if its log entry does. */
 interface Entry {
   readonly region: RegionId;
   readonly index: number;
@@ -17,14 +17,14 @@ interface Entry {
   readonly version: number;
 }
 
-/** Where a write took effect for the first time. */
+/** When, in which trace record and on which store a write first took effect. */
 export interface Applied {
   readonly at: number;
   readonly n: number;
   readonly store: StoreId;
 }
 
-/** From entries after `index` on, the Region has `version`. */
+/** A change of a Region's epoch: entries after `index` see `version`. */
 interface Step {
   readonly index: number;
   readonly version: number;
@@ -32,7 +32,7 @@ interface Step {
 }
 
 interface RegionWrites<P> {
-  /** Highest index that some store applied. */
+  /** The highest log index of the Region that any store has applied. */
   applied: number;
   /** Proposals above `applied`, in the order of their indexes. Several leaders may have written one index. */
   pending: readonly P[];
@@ -45,7 +45,7 @@ interface Effective<P> {
   readonly applied: Applied;
 }
 
-/** What decides the fate of a proposal. */
+/** The kinds of event that decide whether a proposal takes effect. */
 const FATES = [
   'raft.applied',
   'region.updated',
@@ -59,15 +59,14 @@ interface Batch {
 }
 
 /**
- * Tells which proposals took effect: the first store applied their index with their term, and their
- * epoch was still the Region's at that index (a write behind a split or merge in the log is refused when it is
- * applied). Each is told once, in apply order.
+ * Determines which proposals took effect: the first store applied their index with their term, and their epoch was still the Region's at
+ * that index (a write behind a split or merge in the log is refused when it is applied). Each is reported once, in apply order.
  *
- * A batch is judged when the queue item it belongs to is over, because the epoch change of the same batch may
- * stand before or after it in the trace.
+ * A batch of applied entries is judged when its item of the simulator's queue is over, because the epoch change of the same batch may come
+ * before or after it in the trace.
  */
 export abstract class EffectiveProposals<P extends Entry> {
-  /** The newest record, and what it made known. */
+  /** The number of the last trace record observed. `found` has the proposals which that record showed to have taken effect. */
   private newest = -1;
   private found: readonly Effective<P>[] = [];
   private readonly regions: ByRegion<RegionWrites<P>>;
@@ -81,15 +80,15 @@ export abstract class EffectiveProposals<P extends Entry> {
     }));
   }
 
-  /** Something may have taken effect: the next record tells. */
+  /** True while applied entries wait to be judged, so the next record may show that a proposal took effect. */
   get waits(): boolean {
     return this.held.length > 0;
   }
 
-  /** The event, if it is such a proposal. */
+  /** Returns the event if it is a proposal of the kind that this class tracks, and null otherwise. */
   protected abstract wanted(event: TraceEvent): P | null;
 
-  /** False for a proposal that took effect and is nobody's data. */
+  /** Called for each proposal that took effect. Returns false for one that is not user data and should not be reported. */
   protected tells(_write: P): boolean {
     return true;
   }
@@ -97,14 +96,14 @@ export abstract class EffectiveProposals<P extends Entry> {
   abstract clone(rows: RegionRows): EffectiveProposals<P>;
 
   /**
-   * Call with each record before looking at it; `visit` gets the writes of items that are over. Several may look on:
-   * each is told the same, and the work is done once.
+   * Call with each trace record before examining it; `visit` gets the writes that took effect in finished queue items. Several checks may
+   * pass the same record: each gets the same writes, and the work is done once.
    */
   observe(record: TraceRecord, visit: (write: P, applied: Applied) => void): void {
     if (this.tookEffect(record)) for (const { write, applied } of this.found) visit(write, applied);
   }
 
-  /** Whether this record, the next or the same again, tells that something did. */
+  /** True if this record shows that a proposal took effect. Pass the next record of the trace, or the last one again. */
   tookEffect(record: TraceRecord): boolean {
     if (record.n !== this.newest) {
       this.newest = record.n;
@@ -136,7 +135,7 @@ export abstract class EffectiveProposals<P extends Entry> {
         return found;
       }
       case 'raft.forced': {
-        // The Region's history is this survivor's log from now on.
+        // After an unsafe recovery, the Region's history is this surviving peer's log.
         const region = this.regionOf(event.region);
         const last = event.committed + event.terms.length;
         region.applied = Math.min(region.applied, last);
@@ -204,7 +203,7 @@ function epochHolds(newest: Step | null, proposal: Entry): boolean {
   return true;
 }
 
-/** Tells which writes took effect. */
+/** Determines which proposed writes took effect. */
 export class EffectiveWrites extends EffectiveProposals<Proposal> {
   static readonly kinds = [...FATES, 'raw.proposed', 'txn.commit-proposed'] as const;
 
@@ -215,12 +214,12 @@ export class EffectiveWrites extends EffectiveProposals<Proposal> {
     super(rows, 'writes');
   }
 
-  /** With the schema changes whose rows took effect upstream. */
+  /** The table catalogue, with the schema changes whose job rows took effect upstream. */
   get catalogue(): Catalogue {
     return this.known;
   }
 
-  /** The row was committed after its table was dropped or truncated: nobody reads it, and no changefeed owes it. */
+  /** True if the row was committed after its table was dropped or truncated: nobody reads it, and no changefeed has to replicate it. */
   isLate(key: string, ts: number): boolean {
     return this.known.jobs.length > 0 && (endOfTable(this.known, tableOfKey(key))?.ts ?? Infinity) < ts;
   }
@@ -235,7 +234,7 @@ export class EffectiveWrites extends EffectiveProposals<Proposal> {
   protected wanted(event: TraceEvent): Proposal | null {
     const { kind } = event;
     if (kind !== 'raw.proposed' && kind !== 'txn.commit-proposed') return null;
-    // What the capture cluster keeps downstream for itself is nobody's data.
+    // The syncpoint rows that TiCDC keeps downstream are not user data.
     return isSyncpointKey(event.key) ? null : event;
   }
 

@@ -7,7 +7,7 @@ export class KeyTable {
   private readonly ids = new Map<string, number>();
   private readonly names: string[] = [];
 
-  /** Check after check asks for the key of one record. */
+  /** Caches the last key looked up, because many checks in a row ask for the key of the same record. */
   private lastKey: string | null = null;
   private lastId = 0;
 

@@ -42,7 +42,7 @@ const KEYS = [
   'y',
   ...TABLES.flatMap(({ id }) => [0, 1].map((n) => recordKey(id, n))),
 ];
-/** cf-1 writes to the second cluster and cf-2 to a queue. Both leave out the raw keys before this one. */
+/** The start key of both test changefeeds, which skip smaller raw keys. cf-1 writes to the downstream cluster and cf-2 to a queue. */
 const START_KEY = 'm';
 const START_TS = 5;
 
@@ -53,7 +53,7 @@ interface Version {
   readonly expireS?: number;
 }
 
-/** The simple twin: lists of all that has happened, which `recount` walks. */
+/** A naive reference model: lists of everything that has happened, from which `recount` computes the expected counts. */
 interface Twin {
   readonly upstream: readonly Version[];
   readonly downstream: readonly Version[];
@@ -112,7 +112,7 @@ function copyOf(state: State): State {
   return { ...state, basis, checks: state.checks.map((check) => check.clone(basis)) };
 }
 
-/** Random histories of two changefeeds, with samples and seeks in between. */
+/** Generates random histories of two changefeeds, with samples and seeks in between. */
 class Walk {
   private readonly rng: Rng;
   private readonly trace = new TraceBuilder();
@@ -131,7 +131,7 @@ class Walk {
     this.observe();
   }
 
-  /** Plays a few events, or goes back. `operates`: an operator also acts, of which the twin knows nothing. */
+  /** Plays a few events, or rewinds to an earlier copy. With `operates`, an operator also acts, which the reference model ignores. */
   step(operates: boolean): void {
     const { rng, copies } = this;
     if (rng.chance(1, 15)) copies.push(copyOf(this.state));
@@ -205,7 +205,7 @@ class Walk {
 
   private observe(): void {
     const { trace, state } = this;
-    // A write takes effect with the record after it.
+    // A write counts as effective only when the next record arrives, so add one.
     trace.windowSaved(0);
     for (const record of trace.records.slice(this.read)) {
       state.basis.owed.observe(record.event);

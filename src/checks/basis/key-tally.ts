@@ -4,8 +4,8 @@ import { ListChunks } from './chunks.ts';
 import type { KeyTable } from './key-table.ts';
 
 /**
- * Groups keys by a status, and looks again only at those that were touched since the last update. So a sample costs what has changed,
- * not what was ever written. It is a cache: a clone of its owner starts with a new one.
+ * Groups keys by a status, and re-examines only the keys that were touched since the last update. So the cost of a sample depends on what
+ * has changed, not on all that was ever written. It is a cache: a clone of its owner starts with a new one.
  */
 export class KeyTally<Status> {
   private readonly statuses = new ListChunks<Status | null>();
@@ -14,24 +14,24 @@ export class KeyTally<Status> {
     { readonly keys: Set<number>; named: readonly string[] | null }
   >();
   private readonly touched = new Set<number>();
-  /** Null before the first update. */
+  /** The `inputs` of the last `update`; null before the first. */
   private inputs: readonly unknown[] | null = null;
 
   constructor(private readonly table: KeyTable) {}
 
-  /** The status of this key may have changed. */
+  /** Marks a key whose status may have changed, for the next `update`. */
   touch(key: number): void {
     if (this.inputs !== null) this.touched.add(key);
   }
 
-  /** The same for every key that has a status. */
+  /** Marks every key that has a status, so that the next `update` re-examines it. */
   touchCounted(): void {
     for (const { keys } of this.groups.values()) for (const key of keys) this.touched.add(key);
   }
 
   /**
-   * `inputs`: everything that can change a status without a touch. If one of them has changed, all keys are looked at.
-   * `statusOf` returns null for a key that does not count.
+   * Recomputes the status of the touched keys, or of all keys if one of `inputs` has changed. `inputs` must list everything that can change
+   * a status without a `touch`. `statusOf` returns null for a key that does not count.
    */
   update(inputs: readonly unknown[], statusOf: (key: number) => Status | null): this {
     if (this.inputs !== null && areSame(this.inputs, inputs))
@@ -55,7 +55,7 @@ export class KeyTally<Status> {
     return this.groups.get(status)?.keys ?? [];
   }
 
-  /** The keys with this status, as a caveat names them. */
+  /** Returns the keys with this status that a caveat lists as examples. */
   named(status: Status): readonly string[] {
     const group = this.groups.get(status);
     if (group === undefined) return [];

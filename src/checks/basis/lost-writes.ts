@@ -11,33 +11,33 @@ import type { TxnStep } from './effective-txns.ts';
 import type { Proposal } from './effective-writes.ts';
 import type { ByRegion } from './region-rows.ts';
 
-/** An entry of a Region's log. */
+/** The position of an entry in a Region's Raft log. */
 interface Position {
   readonly region: RegionId;
   readonly index: number;
   readonly term: number;
 }
 
-/** A write is named by its key's number and its timestamp, in a transaction the start ts. */
+/** Identifies a write by its key's number and its timestamp, which in a transaction is the start ts. */
 const nameOf = (key: number, ts: number) => `${key} ${ts}`;
 
-/** What unsafe recoveries cost: the acknowledged writes that are in no surviving log. */
+/** Finds the acknowledged writes that unsafe recoveries lost: those that are in no surviving log. */
 export class LostWrites {
-  /** Of each upstream write and prewrite that took effect: key, Region and index, with its term and timestamp. */
+  /** The key, Region and log index of each upstream write and prewrite that took effect. `terms` and `stamps` have its term and timestamp. */
   private entries = new TripleChunks();
   private terms = new NumberChunks();
   private stamps = new NumberChunks();
   private entryCount = 0;
-  /** Of each write that a client was told of. */
+  /** The key of each acknowledged write. `ackedStamps` has its timestamp. */
   private ackedKeys = new NumberChunks();
   private ackedStamps = new NumberChunks();
   private ackedCount = 0;
-  /** The newest entry that any store has applied. */
+  /** For each Region, the newest entry that any store has applied. */
   private readonly newest: ByRegion<{ index: number; term: number }>;
-  /** The split that made a Region, and the last one that was applied. */
+  /** For each Region, the log entry of the split that created it. `splitting` is the split that was applied last. */
   private readonly births: ByRegion<Position>;
   private splitting: Position | null = null;
-  /** By name: the key, and the recovery that gave the write up. Replaced, never changed. */
+  /** The lost writes by `nameOf`, each with its key and the recovery that lost it. The map is replaced, never mutated. */
   private lost: ReadonlyMap<string, { readonly key: string; readonly cause: Cause }> = new Map();
   private readonly reported = new Memo<readonly Caveat[]>();
 
@@ -74,7 +74,7 @@ export class LostWrites {
     }
   }
 
-  /** One for each recovery that gave acknowledged writes up. */
+  /** Returns one caveat for each unsafe recovery that lost acknowledged writes. */
   caveats(): readonly Caveat[] {
     return this.reported.get([this.lost], () => this.caveatsOfLost());
   }
@@ -113,7 +113,7 @@ export class LostWrites {
       return;
     }
     const name = this.lost.size === 0 ? '' : nameOf(this.basis.keys.idOf(write.key), write.startTs);
-    // Its lock survived, and a reader has committed it again.
+    // The write is no longer lost: its lock survived, and a reader has committed it again.
     if (this.lost.has(name)) this.lost = new Map([...this.lost].filter(([each]) => each !== name));
     this.keep(write, write.startTs);
   };
@@ -137,7 +137,7 @@ export class LostWrites {
 
   private onUpdated(event: EventOf<'region.updated'>): void {
     const { region, index, reason } = event;
-    // The first store to apply a split has just made it its Region's newest entry.
+    // The first store to apply a split has just applied the split's entry, so the Region's newest term is that entry's.
     if (reason === 'split') this.splitting = { region, index, term: this.newest.get(region)?.term ?? 0 };
     if (reason === 'split-new' && this.splitting !== null && this.births.get(region) === undefined)
       this.births.set(region, this.splitting);

@@ -4,13 +4,13 @@ const MS_PER_S = 1_000;
 
 export interface MortalVersion {
   readonly value: string;
-  /** UNIX seconds. */
+  /** When the version expires, in UNIX seconds. */
   readonly expireS: number;
-  /** A read has taken it for absent, rightly. */
+  /** True once a read has correctly treated the version as expired. */
   readonly gone: boolean;
 }
 
-/** Versions of the upstream cluster that were proposed with a time to live, whatever became of the proposals. */
+/** The upstream versions that were proposed with a time to live, whether or not the proposals took effect. */
 export class MortalVersions {
   private versions = new Map<string, MortalVersion>();
 
@@ -20,7 +20,10 @@ export class MortalVersions {
     this.versions.set(nameOf(key, ts), { value, expireS, gone: false });
   }
 
-  /** What a store says that it met: null unless its time was over by that store's clock, or if it was told before. */
+  /**
+   * Judges a store's claim that a version has expired. Returns the version the first time that the claim is true by that store's clock, and
+   * null otherwise.
+   */
   judge(event: EventOf<'raw.expired'>): MortalVersion | null {
     const name = nameOf(event.key, event.ts);
     const version = this.versions.get(name);
@@ -30,12 +33,12 @@ export class MortalVersions {
     return version;
   }
 
-  /** A read was right to take this version for absent. */
+  /** True if a read has correctly treated this version as expired. */
   isGone(key: string, ts: number): boolean {
     return this.versions.get(nameOf(key, ts))?.gone === true;
   }
 
-  /** Null for a version that was to live for ever. */
+  /** Returns the version with its expiry, or null if it has no time to live. */
   find(key: string, ts: number): MortalVersion | null {
     return this.versions.get(nameOf(key, ts)) ?? null;
   }

@@ -10,7 +10,7 @@ import type { TableFilter } from '../../model/table-filter.ts';
 import type { Table } from '../../model/table-row.ts';
 import type { EventOf, TraceEvent } from '../../model/trace.ts';
 
-/** A filter holds for the changes after `fromTs`: the checkpoint at which an operator gave it. */
+/** A table filter, which applies to the changes after `fromTs`: the checkpoint at which an operator set it. */
 interface Period {
   readonly fromTs: number;
   readonly filter: TableFilter;
@@ -22,23 +22,23 @@ type RangeAndFilter = Pick<EventOf<'ddl.followed'>, 'startKey' | 'endKey' | 'fil
 interface Scope {
   readonly startKey: string;
   readonly endKey: string;
-  /** Ascending. The newest begins at Infinity until etcd has the status that was written with it. */
+  /** The changefeed's filters by ascending `fromTs`. The newest begins at Infinity until etcd has the status that was written with it. */
   readonly periods: readonly Period[];
-  /** Every filter that it has had. */
+  /** Every table filter that the changefeed has had. */
   readonly filters: readonly TableFilter[];
-  /** False before it is created, and once it is removed: its name may then stand for a new one. */
+  /** False before the changefeed is created, and after it is removed: a new changefeed may then take its name. */
   readonly exists: boolean;
 }
 
 /**
- * Which rows and schema changes each changefeed owes, in a document with tables. It goes by the range and the filter that were asked
- * for and by upstream's catalogue, never by what captures subscribe. Its maps are replaced, never changed, so that copies share them.
+ * Which rows and schema changes each changefeed must replicate, in a document with tables. This follows from the requested range and filter
+ * and from upstream's catalogue, never from what captures subscribe to. The maps are replaced, never mutated, so that clones share them.
  */
 export class OwedTables {
   private scopes: ReadonlyMap<ChangefeedId, Scope>;
   private withNonTikvSink: readonly ChangefeedId[] = [];
 
-  /** `planned`: the changefeeds of the document. */
+  /** `planned` has the changefeeds that the document defines. */
   constructor(
     private readonly upstream: { readonly catalogue: Catalogue },
     planned: readonly (RangeAndFilter & { readonly id: ChangefeedId })[] = [],
@@ -46,7 +46,7 @@ export class OwedTables {
     this.scopes = new Map(planned.map((each) => [each.id, scopeOf(each, false)]));
   }
 
-  /** Everything that its answers depend on, for caches: each is replaced when it changes. */
+  /** Everything that this object's answers depend on, for use as a cache key: each element is replaced when it changes. */
   get inputs(): readonly unknown[] {
     return [this.scopes, this.withNonTikvSink, this.upstream.catalogue];
   }
@@ -76,7 +76,10 @@ export class OwedTables {
     }
   }
 
-  /** Whether it owes the change of a row that was committed at `ts`. Null for a raw key, and in a document without tables. */
+  /**
+   * True if the changefeed must replicate the change of a row that was committed at `ts`. Null for a raw key, and in a document without
+   * tables.
+   */
   row(changefeed: ChangefeedId, key: string, ts: number): boolean | null {
     const scope = this.scopes.get(changefeed);
     const id = scope === undefined ? 0 : tableOfKey(key);
@@ -87,13 +90,16 @@ export class OwedTables {
     return filter === undefined || filterAccepts(filter, this.nameAt(id, ts));
   }
 
-  /** Whether it owes changes of a table, as it is named here, that are committed at `ts`. */
+  /** True if the changefeed must replicate the changes committed at `ts` to a table with this id and name. */
   table(changefeed: ChangefeedId, { id, name }: Table, ts: number): boolean {
     const scope = this.scopes.get(changefeed);
     return scope !== undefined && overlaps(scope, id) && filterAccepts(filterAt(scope, ts), name);
   }
 
-  /** A job at the very checkpoint where the filter was changed is owed only if both filters choose it. */
+  /**
+   * True if the changefeed must replicate this schema change. One exactly at the checkpoint where the filter was changed counts only if
+   * both filters accept it.
+   */
   job(changefeed: ChangefeedId, job: DoneJob): boolean {
     const scope = this.scopes.get(changefeed);
     return (
@@ -103,12 +109,15 @@ export class OwedTables {
     );
   }
 
-  /** No filter that it has had chooses this name. Rows can be on their way, or beyond the checkpoint, when a filter is changed. */
+  /**
+   * True if no filter that the changefeed ever had accepts this table name. Old filters count because rows can be in flight, or beyond the
+   * checkpoint, when a filter is changed.
+   */
   neverChose(changefeed: ChangefeedId, name: string): boolean {
     return this.scopes.get(changefeed)?.filters.every((filter) => !filterAccepts(filter, name)) === true;
   }
 
-  /** The checkpoint at which a new filter last took the table of this row in; 0 if none did. */
+  /** Returns the checkpoint at which a change of filter last added this row's table to the changefeed; 0 if none did. */
   takenInAt(changefeed: ChangefeedId, key: string): number {
     const periods = this.scopes.get(changefeed)?.periods ?? [];
     const takesIn = ({ fromTs, filter }: Period, i: number) => {
@@ -118,7 +127,7 @@ export class OwedTables {
     return periods.findLast(takesIn)?.fromTs ?? 0;
   }
 
-  /** The filters leave this row out: that of `changefeed`, or with null those of all that write to the second cluster. */
+  /** True if the filter of `changefeed` excludes this row. With null, true if the filters of all changefeeds to the downstream cluster do. */
   leaveOut(changefeed: ChangefeedId | null, key: string, ts: number): boolean {
     const id = this.scopes.size === 0 ? 0 : tableOfKey(key);
     if (id === 0) return false;
@@ -137,7 +146,7 @@ export class OwedTables {
     });
   }
 
-  /** False in a document without tables. */
+  /** True if no changefeed has to replicate this change of a row. Always false in a document without tables. */
   nobodyOwes(key: string, ts: number): boolean {
     const all = [...this.scopes];
     return all.length > 0 && all.every(([id, { exists }]) => !exists || this.row(id, key, ts) === false);
@@ -182,7 +191,7 @@ export class OwedTables {
       });
   }
 
-  /** The newest filter holds from the checkpoint that is stored with it, and from an earlier one that an operator sets. */
+  /** Sets when the newest filter starts to apply: at the checkpoint that is stored with it, or at an earlier one that an operator sets. */
   private onCheckpoint(event: EventOf<'changefeed.persisted' | 'changefeed.overwritten'>): void {
     const { kind, changefeed, checkpoint } = event;
     const scope = this.scopes.get(changefeed);

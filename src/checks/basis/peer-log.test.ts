@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { Rng } from '../../base/rng.ts';
 import { PeerLog } from './peer-log.ts';
 
-/** Terms by index. */
+/** A model of a Raft log: the term of each entry, by index. */
 type Log = ReadonlyMap<number, number>;
 type Write = { readonly from: number; readonly terms: readonly number[]; readonly isSnapshot: boolean };
 
 const lastOf = (log: Log) => Math.max(0, ...log.keys());
 
-/** An append behind a snapshot that is not on disk yet tells nothing of the entries before it. */
+/** Returns the log after a write. An append that follows a snapshot not yet on disk says nothing about the entries before it. */
 function written(log: Log, { from, terms, isSnapshot }: Write): Log {
   const kept = isSnapshot || from > lastOf(log) + 1 ? [] : [...log].filter(([index]) => index < from);
   return new Map([...kept, ...terms.map((term, i) => [from + i, term] as const)]);
@@ -72,7 +72,7 @@ describe('peer log', () => {
           queue = [];
           log.recovered(lastOf(disk));
         }
-        // The original must not show in its copy.
+        // Changing the original log must not affect its clone.
         const original = log;
         log = original.clone();
         original.snapshotApplied(1_000, 1_000);

@@ -3,13 +3,13 @@ import type { ByPeer, RegionRows } from './region-rows.ts';
 import { TermRuns } from './term-runs.ts';
 
 /**
- * What one peer's log holds in memory, as far as the trace tells. Appends reach the disk in order, so a crash leaves
- * the beginning of this log, or of one whose end an append has replaced in memory only.
+ * One peer's Raft log in memory, as reconstructed from the trace. Appends reach the disk in order, so a crash leaves a prefix of this log,
+ * or of an earlier one whose end an append has replaced in memory only.
  */
 export class PeerLog extends TermRuns {
-  /** Where the log ended before the newest append. */
+  /** The log's last index before the newest append. */
   formerLast = 0;
-  /** Entries behind this index are on their way to the disk. */
+  /** The last index that is known to be on disk. Later entries are still being written. */
   private saved = 0;
   /** The log as it was before an append at `from` replaced its end, until that append is on disk. */
   private replaced: { readonly log: PeerLog; readonly from: number } | null = null;
@@ -34,7 +34,10 @@ export class PeerLog extends TermRuns {
     }
   }
 
-  /** Writes reach the disk in order: what is still being written came behind the snapshot. */
+  /**
+   * Restarts the log at a snapshot. Writes reach the disk in order, so entries that are still being written follow the snapshot, and are
+   * kept.
+   */
   snapshotApplied(index: number, term: number): void {
     const { replaced } = this;
     const writing = this.between(Math.max(index, this.saved) + 1, this.last);
@@ -45,7 +48,7 @@ export class PeerLog extends TermRuns {
     this.replaced = replaced ?? this.replaced;
   }
 
-  /** A write may have become durable without anybody hearing of it; `last` tells which ones did. */
+  /** Cuts the log back to what survived a crash. A write may have become durable without a trace record; `last` shows which ones did. */
   recovered(last: number): void {
     this.become(this.oldestReaching(last).between(0, last));
     this.saved = this.last;
@@ -63,7 +66,7 @@ export class PeerLog extends TermRuns {
     return copy;
   }
 
-  /** Of this log and those that it replaced, the oldest that reaches `index`; this one where none does. */
+  /** Returns the oldest log that reaches `index`, among this log and those that it replaced. Returns this log if none does. */
   private oldestReaching(index: number): PeerLog {
     const older = this.replaced?.log.oldestReaching(index);
     return older !== undefined && older.last >= index ? older : this;
@@ -93,7 +96,7 @@ export class PeerLogs {
     return this.logs.get(region, store) ?? this.logs.set(region, store, new PeerLog());
   }
 
-  /** Call with each record before looking at it. Several may: the work is done once. */
+  /** Call with each trace record before examining it. Several checks may pass the same record: the work is done once. */
   observe({ n, event }: TraceRecord): void {
     if (n === this.newest) return;
     this.newest = n;

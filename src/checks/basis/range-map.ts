@@ -1,17 +1,20 @@
 /**
- * A number-like claim for every key of the key space, held as ranges. Boundaries are encoded keys in ascending
- * order; `claims[i]` holds from `starts[i]` up to the next one. There are about as many as Regions, so arrays do.
+ * Maps every key of the key space to a comparable value (a claim), stored as ranges. Boundaries are encoded keys in ascending order;
+ * `claims[i]` holds from `starts[i]` up to the next one. There are about as many ranges as Regions, so arrays are fast enough.
  */
 export class RangeMap<T> {
   private starts: string[] = [''];
   private claims: (T | null)[] = [null];
 
-  /** The claim that holds for `key`, null when none does. */
+  /** Returns the value of the range that contains `key`, or null if that range has none. */
   at(key: string): T | null {
     return this.claims[this.floor(key)] ?? null;
   }
 
-  /** Makes `claim` hold on `[startKey, endKey)` wherever `stronger(claim, held)` says so. '' ends nowhere. */
+  /**
+   * Sets `claim` on the parts of `[startKey, endKey)` that have no value, or for which `stronger(claim, held)` is true. An empty `endKey`
+   * is unbounded.
+   */
   raise(startKey: string, endKey: string, claim: T, stronger: (claim: T, held: T) => boolean): void {
     if (endKey !== '' && endKey <= startKey) return;
     const begin = this.cut(startKey);
@@ -41,7 +44,7 @@ export class RangeMap<T> {
     return low;
   }
 
-  /** Position of the boundary `key`, which is made when it is missing. */
+  /** Returns the position of the range boundary at `key`, and inserts the boundary if it is missing. */
   private cut(key: string): number {
     const at = this.floor(key);
     if (this.starts[at] === key) return at;
@@ -50,7 +53,7 @@ export class RangeMap<T> {
     return at + 1;
   }
 
-  /** Removes boundaries in `[begin, end]` between equal claims. */
+  /** Merges neighbouring ranges with equal values, at the boundary positions in `[begin, end]`. */
   private join(begin: number, end: number): void {
     for (let i = end < this.starts.length ? end : this.starts.length - 1; i >= begin && i > 0; i--) {
       if (this.claims[i] === this.claims[i - 1]) {

@@ -6,7 +6,7 @@ type Row = unknown[];
 
 interface Heading {
   readonly name: string;
-  /** A value that changes in place needs more than itself. */
+  /** Copies a cell of this column for a clone. A value that is mutated in place needs a real copy. */
   copyOf(this: void, value: unknown): unknown;
 }
 
@@ -38,7 +38,7 @@ export class RegionRows {
     return this.rows.get(region) ?? this.addRow(region);
   }
 
-  /** Where the cells of the peer on `store` begin. */
+  /** Returns the index in `row` at which the cells of the peer on `store` begin, and adds the cells if they are missing. */
   peerIn(row: Row, store: StoreId): number {
     let at = this.ofRegion.length;
     while (at < row.length && row[at] !== store) at += this.ofPeer.length;

@@ -1,6 +1,6 @@
 import { EMPTY } from '../../base/lists.ts';
 
-/** Entries `start … end`, all of `term`. */
+/** Consecutive log entries from `start` to `end` inclusive, all of the same `term`. */
 export interface TermRun {
   readonly start: number;
   readonly end: number;
@@ -16,7 +16,7 @@ export interface TermRun {
 export class TermRuns {
   /** Index of the last entry, 0 when nothing is known. */
   last = 0;
-  /** The newest run, which nearly every question is about. */
+  /** The first index of the newest run of entries with one term. That run is kept apart because nearly every query is about it. */
   private start = 0;
   private term = 0;
   private older: readonly TermRun[] = EMPTY;
@@ -26,13 +26,13 @@ export class TermRuns {
     return this.older[0]?.start ?? this.start;
   }
 
-  /** The term at `index`; 0 where it is not known or there is no entry. */
+  /** Returns the term of the entry at `index`; 0 if it is not known or there is no entry. */
   termAt(index: number): number {
     if (index > this.last) return 0;
     return index >= this.start ? this.term : (this.older.findLast(({ start }) => start <= index)?.term ?? 0);
   }
 
-  /** Entries `from …` replace whatever was there. */
+  /** Appends entries with these terms at index `from`, replacing any entries from there on. */
   append(from: number, terms: readonly number[]): void {
     this.truncate(from - 1);
     for (let i = 0; i < terms.length; i++) this.extend(from + i, terms[i] as number);
@@ -48,18 +48,21 @@ export class TermRuns {
     this.become([{ start: index, end: index, term }]);
   }
 
-  /** Terms before `index` are not needed any more. */
+  /** Forgets the terms of the entries before `index`. */
   compactTo(index: number): void {
     this.become(this.between(index <= this.last ? index : this.start, this.last));
   }
 
-  /** The first index in `[from, to]` that is not an entry of `term`, 0 when all are. Unknown ones pass. */
+  /**
+   * Returns the first index in `[from, to]` that is not an entry of `term`, or 0 if there is none. Entries of unknown term count as
+   * matching.
+   */
   firstOther(from: number, to: number, term: number): number {
     for (const run of this.between(from, to)) if (run.term !== term) return run.start;
     return this.last > 0 && to > this.last ? Math.max(from, this.last + 1) : 0;
   }
 
-  /** The runs that meet `[from, to]`, cut to it, in order. */
+  /** Returns the runs of same-term entries that overlap `[from, to]`, clipped to it, in order. */
   between(from: number, to: number): readonly TermRun[] {
     const { start, last, term } = this;
     if (last === 0 || from > Math.min(to, last)) return EMPTY;
@@ -74,7 +77,7 @@ export class TermRuns {
   }
 
   private extend(index: number, term: number): void {
-    // After a jump, what lies between is unknown; so is everything before it.
+    // After a gap in the indexes, the entries in the gap and all entries before it are unknown.
     if (this.last === 0 || index !== this.last + 1) this.reset(index, term);
     else if (term === this.term) this.last = index;
     else this.become([...this.between(0, this.last), { start: index, end: index, term }]);

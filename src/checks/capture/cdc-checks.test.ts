@@ -8,7 +8,7 @@ import { sinkMemory } from './sink-memory.ts';
 import { snapshotCut } from './snapshot-cut.ts';
 import { judge, TraceBuilder } from '../testing.ts';
 
-/** Region 1 on store 1, written twice before and after the snapshot of request 11. */
+/** Builds a trace of Region 1 on store 1, with one write before and two after the snapshot of request 11. */
 const cut = () =>
   new TraceBuilder()
     .subscribed(1, 1, 11)
@@ -118,7 +118,7 @@ describe('resolved timestamps of real leaders', () => {
 
 describe('resolved timestamps move on', () => {
   const changefeed = () => three().subscribed(1, 1, 11).initialized(1, 1, 11);
-  /** The leader gets timestamps and commits, once a second for `seconds`. */
+  /** Adds `seconds` seconds to the trace, in each of which the leader gets timestamps and commits an entry. */
   const busy = (trace: TraceBuilder, seconds: number, resolve: boolean) => {
     for (let i = 1; i <= seconds; i++) {
       trace
@@ -208,7 +208,7 @@ describe('resolved timestamps move on', () => {
     expect(words).toHaveLength(1);
     expect(words[0]).toContain('on b holds its resolved ts on store 1, though it expired 33');
     expect(judge(resolvedTsProgress, busy(locked(20_000), 45, false)).words).toEqual([]);
-    // A capture begins to wait anew when the resolved ts rises, as it does when an older lock goes.
+    // A capture restarts its wait for a lock when the resolved ts rises, as happens when an older lock is released.
     expect(
       judge(resolvedTsProgress, busy(busy(locked(3_000), 20, false).resolved(1, 4, [1, 11]), 25, false))
         .words,
@@ -217,7 +217,10 @@ describe('resolved timestamps move on', () => {
 
   it('leaves a lock in peace for as long as its client says that it is alive, in whatever Region the lock is', () => {
     const lock = { store: 1, cluster: 'upstream', region: 1, term: 5, version: 1, request: 1 } as const;
-    /** The client says so every two seconds, `beats` times; its primary is in another Region than the lock. */
+    /**
+     * Builds a trace in which a lock's client sends `beats` heartbeats, one every two seconds. Its primary is in another Region than the
+     * lock.
+     */
     const alive = (beats: number): TraceBuilder => {
       const history = changefeed()
         .region(1, 1, 'bootstrap', ['', 'm'], 1)

@@ -28,7 +28,7 @@ const INFO = {
 const BTree = ((SortedBTree as { default?: typeof SortedBTree }).default ??
   SortedBTree) as typeof SortedBTree;
 
-/** Upstream writes that a checkpoint has still to pass: by timestamp, the keys written at it. */
+/** The upstream writes that a changefeed's checkpoint has not passed yet: for each timestamp, the keys written at it. */
 type Due = SortedBTree<number, readonly number[]>;
 
 class CheckpointSoundness extends CheckBase {
@@ -39,7 +39,10 @@ class CheckpointSoundness extends CheckBase {
   private due = new Map<ChangefeedId, Due>();
   /** Per key: the newest upstream timestamp. */
   private upstream = new NumberChunks();
-  /** Per key, what a reader of the second cluster gets: its own timestamp there, and the upstream one it carries. */
+  /**
+   * Per key: the timestamp of the newest version in the downstream cluster. `carried` has the upstream timestamp that this version is a
+   * copy of.
+   */
   private downstream = new NumberChunks();
   private carried = new NumberChunks();
   /** Per key: the newest version an incremental scan has sent; older ones may never be sent. */
@@ -96,13 +99,13 @@ class CheckpointSoundness extends CheckBase {
   private onEffective(write: Proposal): void {
     const key = this.keys.idOf(write.key);
     const isDownstream = write.cluster !== this.scopes.source;
-    // Copies in the source and own writes in the target belong to the other direction.
+    // In two-way replication, copies in the source cluster and clients' writes in the target cluster belong to the other direction.
     if (this.bdrMode && (write.sourceTs > 0 || 'source' in write) !== isDownstream) return;
     if (isDownstream) {
-      // Rows of one batch share a timestamp there; the last of a key wins.
+      // Rows of one sink batch share a downstream timestamp; the last row of a key wins.
       if (write.ts >= this.downstream.get(key)) {
         this.downstream.set(key, write.ts);
-        // Whoever commits the lock of a sink for it cannot say which version that is.
+        // A reader that commits a sink's lock on its behalf does not know which upstream version the row is, so assume the newest.
         this.carried.set(key, this.bdrMode && write.sourceTs === 0 ? this.upstream.get(key) : write.sourceTs);
       }
       return;
@@ -116,7 +119,7 @@ class CheckpointSoundness extends CheckBase {
     if (event.ts > this.scanned.get(key)) this.scanned.set(key, event.ts);
   }
 
-  /** A changefeed that starts late owes what was there before it: of each key the newest version. */
+  /** Starts tracking a changefeed. One that starts late must also replicate the newest earlier version of each key. */
   private begin(changefeed: ChangefeedId): void {
     const due: Due = new BTree<number, readonly number[]>();
     for (let key = 0; key < this.keys.size; key++) {
@@ -157,7 +160,7 @@ class CheckpointSoundness extends CheckBase {
     );
   }
 
-  /** What a reader of the second cluster gets. */
+  /** Describes what the downstream cluster holds for the key in place of the missing change. */
   private insteadOf(key: number): Instead {
     if (this.downstream.get(key) === 0) return ['instead.nothing'];
     const source = this.carried.get(key);
@@ -165,7 +168,7 @@ class CheckpointSoundness extends CheckBase {
   }
 }
 
-/** In BDR mode each cluster is the upstream of one changefeed. */
+/** Runs the check once per direction, because in bidirectional (BDR) mode each cluster is the upstream of one changefeed. */
 class BothDirections extends CheckBase {
   constructor(
     basis: Basis,

@@ -40,7 +40,7 @@ interface Early extends MortalVersion {
 
 type Status = 'none' | 'equal' | 'missing' | 'stale' | 'extra';
 
-/** Why a changefeed's target lacks a key. See `Arrival`. */
+/** Why a changefeed's target lacks the upstream value of a key. See `Arrival`. */
 type Lack = 'on-its-way' | 'overtaken' | 'wrong';
 
 class Counts {
@@ -59,15 +59,15 @@ class Counts {
   }
 }
 
-/** What a reader of one cluster gets, per key. */
+/** The version of each key that a reader of one cluster gets. */
 class Visible {
   ts = new NumberChunks();
-  /** 0 for absent or deleted, else the value's hash + 1. */
+  /** Per key: 0 if it is absent or deleted, else its value's hash + 1. */
   code = new NumberChunks();
-  /** UNIX second from which the value counts as absent; 0: never. */
+  /** Per key: the UNIX second at which its value expires, or 0 if it never does. */
   expireS = new NumberChunks();
 
-  /** False when a newer version is there already. */
+  /** Records a version of the key. Returns false, and changes nothing, if the key already has a newer version. */
   write(key: number, ts: number, value: string | null, expireS = 0): boolean {
     // Equal timestamps come from one batch: the last write of a key wins (docs/protocols/raw-writes.md#one-timestamp-per-batch).
     if (ts < this.ts.get(key)) return false;
@@ -91,50 +91,56 @@ class Visible {
   }
 }
 
-/** Whole seconds count, and healthy clocks differ by less than one. */
+/**
+ * True if the version may count as expired at `at`. Allows one second: expiry is in whole seconds, and healthy clocks differ by less than
+ * one.
+ */
 function isOver({ expireS }: MortalVersion, at: number): boolean {
   return (expireS - 1) * US_PER_S <= at;
 }
 
-/** Values are compared by hash, which keeps a key at a few bytes. */
+/** Checks that the downstream cluster ends up with upstream's keys and values. Values are compared by hash, so a key costs only a few bytes. */
 export class DownstreamEquality extends CheckBase {
   private readonly keys: KeyTable;
   private readonly writes: EffectiveWrites;
   private readonly owed: OwedTables;
   private readonly choices: Choices;
   private mortal = new MortalVersions();
-  /** Keys that the sink deleted though their value had time left: it may have believed a wrong clock. */
+  /** Keys that the sink deleted before their time to live was over, possibly because of a wrong clock. */
   private early = new Map<number, Early>();
   private scopes = new ChangefeedScopes();
   private upstream = new Visible();
   private downstream = new Visible();
-  /** Upstream timestamp that the downstream version carries. */
+  /** Per key: the upstream timestamp of the version that the downstream cluster has a copy of. */
   private carried = new NumberChunks();
-  /** Of a key that differs: the oldest upstream version that is known to be missing. */
+  /** For each key that differs between the clusters: the timestamp of the oldest upstream version that is known to be missing. */
   private missedTs = new NumberChunks();
-  /** Over the whole key space; right as it is when a changefeed carries all of it. */
+  /** How many keys have each status, over the whole key space. Usable as it is only if a changefeed replicates all keys. */
   private counts = new Counts();
   private firstUpstreamTs = Infinity;
   private recoveryWritten = false;
   private restored = false;
-  /** The backup with the latest timestamp, and the keys written below it after it began: its safe interval was too short for them. */
+  /**
+   * The backup with the latest timestamp. `tooLate` has the keys written below that timestamp after the backup began, for which its safe
+   * interval was too short.
+   */
   private backup: { readonly ts: Ts; readonly cause: Cause } | null = null;
   private tooLate: ReadonlyMap<number, Cause> = new Map();
   private changes = 0;
   private hasExpiries = false;
-  /** The earliest start of any changefeed so far. */
+  /** The earliest start ts of any changefeed so far. */
   private firstStartTs = Infinity;
-  /** Stands in for `counts` when some keys do not count. */
+  /** The status of each key that is compared. Used instead of `counts` when some keys are out of scope or can expire. */
   private readonly surveyed: KeyTally<Status>;
   /** Keys that differ because changes were skipped. */
   private readonly leftBehind: KeyTally<true>;
   private readonly lacks = new Map<ChangefeedId, KeyTally<Lack>>();
-  /** Keys that differ, by the second in which one of their values expires. */
+  /** The keys that differ between the clusters, ordered by the second in which one of their values expires. */
   private expiring = new TimedHeap<number>(0);
   private checkpoints = new Map<ChangefeedId, Ts>();
-  /** `changes` at the last comparison at rest. */
+  /** The value of `changes` when `compareAtRest` last compared the clusters, so that it does not repeat a comparison. */
   private comparedAt = -1;
-  /** Both clusters are written to, so a difference may be on its way in either direction. */
+  /** True if clients write to both clusters, so a difference may be a change in flight in either direction. */
   private readonly isTwoWay: boolean;
 
   constructor({ keys, writes, choices, owed, bdrMode }: Basis) {
@@ -188,7 +194,7 @@ export class DownstreamEquality extends CheckBase {
     });
   }
 
-  /** What readers of the two clusters get, skipped keys included; null while there is no changefeed to compare for. */
+  /** Compares what readers of the two clusters get, skipped keys included. Null while there is no changefeed to compare for. */
   comparison(now = 0): Comparison | null {
     if (!this.hasSomethingToCompare()) return null;
     if (this.carriesEverything() && !this.hasExpiries) return this.counts.comparison();
@@ -258,7 +264,7 @@ export class DownstreamEquality extends CheckBase {
       if (write.ts < this.firstUpstreamTs) this.firstUpstreamTs = write.ts;
     } else {
       this.recoveryWritten = true;
-      // A value that had expired when the sink came to it is deleted there: that is carried over too.
+      // The sink writes a delete for a value that has already expired. That delete counts as a copy of the value.
       const mortal = write.value === null ? this.mortal.find(write.key, write.sourceTs) : null;
       const over = mortal !== null && isOver(mortal, at);
       if (
@@ -294,7 +300,7 @@ export class DownstreamEquality extends CheckBase {
     for (const tally of this.lacks.values()) tally.touch(key);
   }
 
-  /** What the tallies depend on, besides the versions of each key, the checkpoints and the time. */
+  /** What the statuses in the key tallies depend on, besides the versions of each key, the checkpoints and the time. */
   private inputs(): readonly unknown[] {
     return [
       this.upstream,
@@ -305,7 +311,7 @@ export class DownstreamEquality extends CheckBase {
     ];
   }
 
-  /** Touches the keys whose values have expired by `now`, which never decreases. Returns its second. */
+  /** Marks for re-examination the keys whose values have expired by `now`, which never decreases. Returns `now` in whole seconds. */
   private expireUntil(now: SimTime): number {
     const nowS = Math.floor(now / US_PER_S);
     while (this.expiring.firstKey <= nowS) this.touch(this.expiring.pop());
@@ -324,7 +330,7 @@ export class DownstreamEquality extends CheckBase {
     return missedTs > startTs && missedTs <= checkpoint ? 'overtaken' : 'on-its-way';
   }
 
-  /** Readers see no difference once the key is deleted or expired in both clusters. */
+  /** True if readers see a difference in the key at second `nowS`. They see none once it is deleted or expired in both clusters. */
   private differsAt(key: number, nowS: number): boolean {
     return this.differs(key) && !(this.upstream.isAbsent(key, nowS) && this.downstream.isAbsent(key, nowS));
   }
@@ -333,7 +339,7 @@ export class DownstreamEquality extends CheckBase {
     return this.upstream.code.get(key) !== this.downstream.code.get(key);
   }
 
-  /** What was deleted too early is what it should be from the end of its time on. */
+  /** Accepts the sink's premature deletes of values whose time to live is over by `at`: those keys are now rightly absent. */
   private forgive(at: number): void {
     for (const [key, deleted] of this.early) {
       if (!isOver(deleted, at)) continue;
@@ -354,7 +360,7 @@ export class DownstreamEquality extends CheckBase {
     if (cause !== null && ts > (this.backup?.ts ?? 0)) this.backup = { ts, cause };
   }
 
-  /** What has not changed since the backup ts, no changefeed from there will bring. */
+  /** Checks that a restore has every key that has not changed since the backup ts, because no changefeed that starts there will copy it. */
   private onRestored(event: EventOf<'backup.restored'>, record: TraceRecord, report: Report): void {
     this.restored = true;
     for (let key = 0; key < this.keys.size; key++) {
@@ -377,7 +383,7 @@ export class DownstreamEquality extends CheckBase {
   }
 
   private compareAtRest(record: TraceRecord, report: Report): void {
-    // A restore alone promises nothing of later changes.
+    // A restore without a changefeed promises nothing about later changes.
     if (this.restored && this.scopes.size === 0) return;
     this.forgive(record.at);
     if (!this.hasSomethingToCompare() || this.comparedAt === this.changes) return;
@@ -401,7 +407,7 @@ export class DownstreamEquality extends CheckBase {
     report(cause === undefined ? violation : { ...violation, cause });
   }
 
-  /** The first key, in key order, that differs. */
+  /** Describes the first key, in key order, that differs between the clusters. */
   private example(): Difference {
     let found = -1;
     for (let key = 0; key < this.keys.size; key++) {
@@ -433,7 +439,7 @@ export class DownstreamEquality extends CheckBase {
     return this.scopes.size > 0 || (this.recoveryWritten && !this.scopes.leftovers);
   }
 
-  /** Of a key that nobody owes: it would be owed if no change had been skipped. */
+  /** For a key that no changefeed has to replicate: true if one would have to, had no changes been skipped. */
   private wasSkipped(key: number): boolean {
     return (
       (this.upstream.ts.get(key) > this.firstStartTs || this.downstream.ts.get(key) > 0) &&
@@ -453,8 +459,8 @@ export class DownstreamEquality extends CheckBase {
   }
 
   /**
-   * A key whose last change is older than the changefeed is nobody's duty, unless it is there all the same
-   * and no other changefeed can have left it.
+   * True if some changefeed must replicate the key. A key whose last change is older than the changefeed counts only if it is downstream
+   * anyway and no other changefeed can have left it there.
    */
   private inScope(key: number, scopes = this.scopes.all()): boolean {
     if (scopes.length === 0) return true;

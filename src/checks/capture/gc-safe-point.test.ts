@@ -6,7 +6,7 @@ import { judge, TraceBuilder } from '../testing.ts';
 
 const MS = 262_144;
 
-/** PD’s safe point, and subscriptions. */
+/** Builds traces of PD's GC safe point and of changefeed subscriptions. */
 class Collected extends TraceBuilder {
   upTo(ms: number, cluster: 'upstream' | 'recovery' = 'upstream'): this {
     return this.add({ kind: 'pd.gc-safe-point', pd: 'pd-1', cluster, ts: (ms * MS) as Ts });
@@ -48,7 +48,7 @@ it.each([
   expect(judge(gcSafePoint, history.upTo(10).from(5)).words).toHaveLength(1);
 });
 
-/** Store 1 collects this version of `t1_r0`, at a safe point of 7 ms. */
+/** The event in which store 1 garbage-collects the version of `t1_r0` at `ms`, with a safe point of 7 ms. */
 const collectionOf = (ms: number): EventOf<'gc.rows-collected'> => ({
   kind: 'gc.rows-collected',
   store: 1,

@@ -28,19 +28,19 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** A row with more commits than this above the safe point is not judged. */
+/** The most commits kept per row. A row with more commits than this above the GC safe point is not checked. */
 const COMMITS_MAX = 64;
 
 class GcSafePoint extends CheckBase {
-  /** Up to where each cluster may have collected. */
+  /** The GC safe point of each cluster: versions up to it may have been collected. */
   private safePoints = { upstream: TS_ZERO, recovery: TS_ZERO };
   /**
-   * Up to where each changefeed needs nothing any more. A span that is being prepared, or a capture that lost its lease, may subscribe
-   * from further back.
+   * For each changefeed, the timestamp up to which it needs no versions any more. A span that is being prepared, or a capture that lost its
+   * lease, may subscribe from further back.
    */
   private delivered = new Map<ChangefeedId, Ts>();
 
-  /** The highest safe point that an upstream store has acted on. */
+  /** The highest safe point up to which an upstream store has run GC. */
   private collected = TS_ZERO;
 
   /** By cluster and key, the newest commits, ascending. Most runs collect nothing, so until there is a safe point only the last is kept. */
@@ -94,7 +94,7 @@ class GcSafePoint extends CheckBase {
     });
   }
 
-  /** A store itself refuses a read of the present that has become too old. */
+  /** Checks that no read of the past is served below a collected safe point. A store itself refuses a current read that has become too old. */
   private onServed(event: EventOf<'read.served'>, record: TraceRecord, report: Report): void {
     if (!event.isOfPast || this.collected === TS_ZERO) return;
     this.evaluations++;
@@ -107,7 +107,7 @@ class GcSafePoint extends CheckBase {
 
   private onSubscribed(event: EventOf<'cdc.subscribed'>, record: TraceRecord, report: Report): void {
     const safePoint = this.safePoints[clusterOf(record.by)];
-    // The row of a job has one version, which is never collected.
+    // A DDL job's row has only one version, which GC never collects.
     if (safePoint === TS_ZERO || isJobChangefeed(event.changefeed)) return;
     this.evaluations++;
     const { store, region, changefeed, checkpointTs } = event;

@@ -6,7 +6,7 @@ import { judge, TraceBuilder } from '../testing.ts';
 const changefeed = { id: 'cf-1', startKey: '', endKey: '', bdrMode: true };
 const inBothDirections = () => new Basis(undefined, true, [changefeed]);
 
-/** A sink commits key `a` downstream at 20. Then the other sink brings `key` upstream, from a commit at 20. */
+/** Builds a trace in which one sink commits key `a` downstream at ts 20, and the other sink then copies a commit of `key` at ts 20 upstream. */
 const bringing = (key: string) =>
   new TraceBuilder()
     .region(1, 1, 'bootstrap', ['', ''], 1)

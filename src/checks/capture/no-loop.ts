@@ -14,9 +14,12 @@ const INFO = {
   kinds: [],
 } as const satisfies CheckInfo;
 
-/** Goes by the version that a write really carries, not by its mark. */
+/** Checks that no change is replicated back to its source. Goes by the version that a write really copies, not by the write's source mark. */
 class NoLoop extends CheckBase {
-  /** What sinks have committed, by cluster, commit ts and key: an async commit may share its ts with one of theirs. */
+  /**
+   * The writes that sinks have committed, by cluster, commit ts and key. The key is needed because a client's async commit may have the
+   * same ts as a sink's.
+   */
   private copies = new Set<string>();
 
   constructor(private readonly writes: EffectiveWrites) {

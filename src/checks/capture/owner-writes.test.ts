@@ -3,7 +3,7 @@ import type { Ts } from '../../model/ts.ts';
 import { judge, TraceBuilder } from '../testing.ts';
 import { ownerWrites } from './owner-writes.ts';
 
-/** The owners and writers of one changefeed. */
+/** Builds traces of TiCDC owner elections and of the owners' writes to one changefeed's status. */
 class Owners extends TraceBuilder {
   private revision = 10;
 

@@ -16,7 +16,7 @@ const INFO = {
   kinds: ['owner.elected', 'changefeed.persisted', 'changefeed.overwritten'],
 } as const satisfies CheckInfo;
 
-/** A capture's time as owner. */
+/** One term of a capture as TiCDC's owner, identified by the etcd revision of its election. */
 interface Reign {
   readonly revision: number;
   readonly process: ProcessId;
@@ -27,7 +27,7 @@ const NOBODY: Reign = { revision: -1, process: '' };
 class OwnerWrites extends CheckBase {
   /** By process: the revision of its newest election. */
   private elected = new Map<ProcessId, number>();
-  /** The newest reign that has written anything. Each cluster has an etcd of its own, with its own revisions. */
+  /** The newest owner that has written a status, by cluster. Each cluster has an etcd of its own, with its own revisions. */
   private newest = { upstream: NOBODY, recovery: NOBODY };
   private checkpoints = new Map<ChangefeedId, Ts>();
   private revision = { upstream: 0, recovery: 0 };
@@ -56,7 +56,7 @@ class OwnerWrites extends CheckBase {
   private onPersisted(event: EventOf<'changefeed.persisted'>, record: TraceRecord, report: Report): void {
     const { changefeed, process, checkpoint, fresh } = event;
     const cluster = clusterOf(process);
-    // A new leader of etcd tells the last writes again when it cannot know that its predecessor did.
+    // A new etcd leader traces the last writes again when it cannot know whether its predecessor did. Skip those repeats.
     if (event.revision <= this.revision[cluster]) return;
     this.revision[cluster] = event.revision;
     this.evaluations++;

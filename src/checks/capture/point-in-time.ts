@@ -38,15 +38,15 @@ const INFO = {
 
 interface Version {
   readonly ts: Ts;
-  /** 0: deleted, else the value's hash + 1. */
+  /** 0 if the version is a delete, else the value's hash + 1. */
   readonly code: number;
 }
 
-/** What a cluster held, as far back as a recovery can go. Lists are replaced, never changed: copies share them. */
+/** The versions of each key in one cluster, as far back as a recovery can go. Lists are replaced, never mutated, so clones share them. */
 class Past {
   private versions = new Map<number, readonly Version[]>();
 
-  /** Nobody asks for what was before `horizon` any more. */
+  /** Adds a version of the key, and drops the versions that no read at or after `horizon` can see. */
   write(key: number, { ts, value }: Proposal, horizon: Ts): void {
     const before = this.versions.get(key) ?? [];
     const at = before.findLastIndex((each) => each.ts <= ts) + 1;
@@ -59,7 +59,7 @@ class Past {
     this.versions.set(key, [{ ts: TS_ZERO, code }]);
   }
 
-  /** The code that a reader at `ts` gets. */
+  /** Returns the hash code of the value that a reader at `ts` gets; 0 if the key is absent. */
   codeAt(key: number, ts: Ts): number {
     return this.versions.get(key)?.findLast((each) => each.ts <= ts)?.code ?? 0;
   }
@@ -71,7 +71,7 @@ class Past {
   }
 }
 
-/** Downstream at `secondaryTs` has the keys of the changefeed as upstream had them at `primaryTs`. */
+/** The claim of a syncpoint or a recovery: downstream at `secondaryTs` has the changefeed's keys as upstream had them at `primaryTs`. */
 interface Claim extends SyncpointPair {
   readonly changefeed: ChangefeedId;
 }
@@ -82,15 +82,21 @@ class PointInTime extends CheckBase {
   private readonly owed: OwedTables;
   private upstream = new Past();
   private downstream = new Past();
-  /** By changefeed: its newest syncpoints, and the checkpoint of its redo log. */
+  /** The newest syncpoints of each changefeed. `logged` has the checkpoint of its redo log. */
   private points = new Map<ChangefeedId, readonly Claim[]>();
   private logged = new Map<ChangefeedId, Ts>();
-  /** The schema changes that are downstream, by changefeed and version. */
+  /** The schema changes that were executed downstream, each as its changefeed and schema version. */
   private executed: readonly string[] = [];
   private recovering: ChangefeedId = '';
-  /** From the end of a recovery until the next one begins, or the application moves in. */
+  /**
+   * The point in time that the last recovery claims to have restored. Null again when the next recovery begins or the application switches
+   * over.
+   */
   private recovered: Claim | null = null;
-  /** `cdc redo apply` passes the barriers of syncpoints. Those that the changefeed writes afterwards between these moments are false. */
+  /**
+   * Timestamp ranges in which `cdc redo apply` has passed the barriers of syncpoints. Syncpoints that the changefeed later writes in such a
+   * range are wrong.
+   */
   private overtaken: readonly { readonly after: Ts; readonly before: Ts; readonly cause: Cause }[] = [];
   private readonly choices: Choices;
 
@@ -126,7 +132,7 @@ class PointInTime extends CheckBase {
         this.onStatements(event, record, report);
         return;
       case 'changefeed.state-changed':
-        // After a drill the changefeed goes on from its checkpoint.
+        // After a recovery drill the changefeed resumes from its checkpoint, so the recovered snapshot no longer has to hold.
         if (event.state !== 'stopped') this.recovered = null;
         return;
       case 'recovery.began':
@@ -160,7 +166,7 @@ class PointInTime extends CheckBase {
     return copy;
   }
 
-  /** A write at or below the timestamp of a claim changes what that claim was checked against. */
+  /** Records a write, and re-checks each syncpoint or recovery whose snapshot it changes by being at or below that snapshot's timestamp. */
   private onEffective(write: Proposal, applied: Applied, report: Report): void {
     if (!isRecordKey(write.key)) return;
     const side = write.cluster === 'upstream' ? 'primaryTs' : 'secondaryTs';
@@ -179,7 +185,10 @@ class PointInTime extends CheckBase {
     if (cause !== null) this.overtaken = [...this.overtaken, { after, before, cause }];
   }
 
-  /** Redo owes the jobs from the checkpoint of its log on, and no way may leave a later one. */
+  /**
+   * Checks the schema after a recovery. Redo must have executed the DDL jobs from its log's checkpoint on, and no recovery method may leave
+   * a job later than the claimed ts.
+   */
   private compareSchema(
     { way, claimedTs }: EventOf<'recovery.ended'>,
     record: TraceRecord,
@@ -190,7 +199,7 @@ class PointInTime extends CheckBase {
     for (const job of this.writes.catalogue.jobs.filter((each) => this.owed.job(changefeed.id, each))) {
       const name = `${changefeed.id} ${job.version}`;
       const later = job.ts > claimedTs;
-      // It rewrites the job table like any other.
+      // A flashback rewrites the table of DDL jobs like any other table, which undoes the later jobs.
       if (later && way === 'flashback') this.executed = this.executed.filter((each) => each !== name);
       if (!later && (way !== 'redo' || job.ts < (this.logged.get(changefeed.id) ?? TS_ZERO))) continue;
       this.evaluations++;
@@ -199,7 +208,7 @@ class PointInTime extends CheckBase {
     }
   }
 
-  /** A database has no timestamps of its own: each row replaces the one before. */
+  /** Records rows committed to a SQL database. Such a target has no timestamps of its own: each row replaces the one before. */
   private onStatements(
     { changefeed, keys, tss }: EventOf<'sql.committed'>,
     record: TraceRecord,
@@ -213,7 +222,7 @@ class PointInTime extends CheckBase {
     if (this.recovered !== null) this.compare(this.recovered, keys, record, report);
   }
 
-  /** No claim is about anything earlier. */
+  /** Returns the earliest timestamp that a syncpoint or a recovery can still refer to, on the upstream or the downstream side. */
   private horizon(side: keyof SyncpointPair): Ts {
     let horizon = TS_MAX;
     for (const { id, syncpointIntervalUs, redo } of this.changefeeds) {

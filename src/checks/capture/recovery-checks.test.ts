@@ -17,7 +17,7 @@ const changefeed = CHANGEFEED.id;
 const TABLES = initialTables([{ name: 'journal' }]);
 const ts = (n: number) => n as Ts;
 
-/** What a check says of a history, with a copy of it taken before each record. */
+/** Returns the violations that a check finds in a trace. The check is cloned before each record, to test `clone` too. */
 function said(spec: CheckSpec, { records }: TraceBuilder): readonly string[] {
   let basis = new Basis(0, true, [CHANGEFEED], 0, { initial: TABLES, jobs: [] });
   let check = spec.create(basis);
@@ -45,7 +45,7 @@ const point = (primary: number, secondary: number): TraceEvent => ({
 });
 
 describe('point-in-time', () => {
-  /** Two accounts upstream, changed twice; downstream has the first change. */
+  /** Builds a trace of two accounts that change twice upstream; downstream has only the first change. */
   const copied = () =>
     new TraceBuilder()
       .write('t1_r1', 10, '1')

@@ -30,17 +30,17 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** What is known of the log of one changefeed. */
+/** What the check knows of one changefeed's redo log. */
 class Log {
   checkpoint = TS_ZERO;
   resolved = TS_ZERO;
-  /** Upstream changes that no file has had yet, by timestamp and key. */
+  /** Upstream changes that are in no redo file yet, by timestamp and key. */
   unlogged = new Map<string, { readonly key: string; readonly ts: Ts }>();
-  /** The jobs up to here were looked for in files. */
+  /** The timestamp up to which DDL jobs have been checked to be in a redo file. */
   jobsTs = TS_ZERO;
-  /** Keys of the jobs that a file has had. */
+  /** The keys of the DDL jobs that were written to a redo file. */
   jobs: readonly string[] = [];
-  /** By path, the newest row. */
+  /** The timestamp of the newest row in each redo file, by path. */
   files = new Map<string, Ts>();
 
   constructor(readonly changefeed: PlannedChangefeed) {}
@@ -103,7 +103,7 @@ class RedoCoverage extends CheckBase {
         log.checkpoint = maxTs(log.checkpoint, event.checkpoint);
         this.onReached(log, event.resolved, record, report);
       } else if (event.kind === 'recovery.began' && event.way === 'redo') {
-        // The last owner may have died before it heard that its meta file was written.
+        // The last owner may have died before it learned that its redo meta file was written.
         this.onReached(log, event.claimedTs, record, report);
       }
     }
@@ -137,7 +137,7 @@ class RedoCoverage extends CheckBase {
     ts: Ts,
     where: Omit<Applied, 'store'>,
     report: Report,
-    /** Absent where the downstream is a database. */
+    /** The downstream write; absent if the target is a SQL database. */
     write?: Proposal,
   ): void {
     this.evaluations++;

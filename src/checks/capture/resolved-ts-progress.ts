@@ -50,48 +50,57 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** Timestamps are cached 3 s ahead, rounds come every second, and messages take their time. */
+/**
+ * The longest that the resolved ts of a healthy Region may stall: timestamps are cached 3 s ahead, rounds run every second, and messages
+ * take time.
+ */
 const BOUND_US = 4_500_000;
-/** A write in flight for longer than this excuses its store, a lock its Region; so does silence of PD. */
+/** A stalled resolved ts is excused by a write in flight on its store, a lock in its Region, or silence of PD that lasts longer than this. */
 const RECENT_US = US_PER_S;
 
 interface Subscription {
   readonly store: StoreId;
   readonly region: RegionId;
   readonly requestId: number;
-  /** When its scan ended or its resolved ts last rose, from where a capture counts how long it stands still; null while it scans. */
+  /** When the subscription's scan ended or its resolved ts last rose; null during the scan. A capture measures a stall from this time. */
   readonly risen: SimTime | null;
-  /** The same, or when it was last judged to stand still. */
+  /** Like `risen`, but also reset each time that the subscription is judged to have stalled. */
   readonly since: SimTime | null;
 }
 
 class ResolvedTsProgress extends CheckBase {
   private subscriptions = new Map<string, Subscription>();
   private faults = 0;
-  /** Since when nothing disturbs the system, or a store, or a Region on a store. */
+  /** When the last disturbance of the whole system ended. `storeCalmSince` has the same for each store, and `leaders` for each Region. */
   private calmSince: SimTime = 0;
   private storeCalmSince = new Map<StoreId, SimTime>();
   private readonly leaders: ByRegion<{ readonly store: StoreId; readonly since: SimTime }>;
   private down: readonly (StoreId | null)[] = [];
   private newestRegion: RegionId = 0;
   private grantedAt = new Map<StoreId, SimTime>();
-  /** A store without a cache asks PD only between its rounds. Then transactions show that PD answers. */
+  /**
+   * When PD last granted a timestamp to a client. This shows that PD answers even if a store has no cache, and so asks PD only between its
+   * rounds.
+   */
   private clientGrantedAt: SimTime = -Infinity;
-  /** The upstream PD's newest grant to anybody, and when it last ended a silence. */
+  /** When the upstream PD last granted a timestamp to anybody. `pdBackAt` is when it last did so after a silence. */
   private anyGrantedAt: SimTime = 0;
   private pdBackAt: SimTime = 0;
-  /** Writes proposed on a store that it has not applied: by store, then by entry, oldest first. */
+  /** When each write was proposed that its store has not applied yet: by store, then by log entry, oldest first. */
   private inFlight = new Map<StoreId, InFlight<number, SimTime>>();
   /** Subscriptions whose Region has left the store, and since when. */
   private orphans = new Map<string, SimTime>();
   private locks = new StandingLocks('upstream');
-  /** An undo subscribes the second cluster, where a dead sink may have left locks. They only excuse their Region. */
+  /**
+   * The locks in the downstream cluster, which an undo subscribes to and in which a dead sink may have left some. They excuse their
+   * Region's stall, and are never reported.
+   */
   private downstreamLocks = new StandingLocks('recovery');
   private downstreamStores: readonly StoreId[] = [];
   private silent: SilentStores;
   /** Locks that were reported, by start ts and key. */
   private reported = new Set<string>();
-  /** The newest range of each Region. */
+  /** The newest key range of each Region. */
   private readonly ranges: ByRegion<KeyRange & { readonly version: number }>;
 
   constructor(private readonly basis: Basis) {
@@ -162,7 +171,8 @@ class ResolvedTsProgress extends CheckBase {
         }
         return;
       case 'raw.refused':
-        // PD may answer and still grant fewer timestamps than the writes take. The rounds then find the cache empty too.
+        // PD may answer and still grant fewer timestamps than the writes use. The resolved-ts rounds then find the cache empty too, which
+        // excuses a stall.
         if (event.error === 'TsoBatchUsedUp') this.storeCalmSince.set(event.store, at);
         return;
       case 'raft.applied':
@@ -230,7 +240,7 @@ class ResolvedTsProgress extends CheckBase {
     this.grantedAt.set(store, at);
   }
 
-  /** It has had no timestamp since PD came back. Clients may find a new leader, and commit, before the store does. */
+  /** True if the store has got no timestamp since PD came back. Clients may find the new PD leader, and commit, before the store does. */
   private seeksPd(store: StoreId): boolean {
     return (this.grantedAt.get(store) ?? 0) < this.pdBackAt;
   }
@@ -272,7 +282,7 @@ class ResolvedTsProgress extends CheckBase {
     }
   }
 
-  /** The leader commits something, so a quorum answers it: then its resolved ts must rise, too. */
+  /** Called when a leader commits an entry. A quorum evidently answers that leader, so its resolved ts must rise too. */
   private judge(
     { region, store }: { readonly region: RegionId; readonly store: StoreId },
     record: TraceRecord,
@@ -297,7 +307,7 @@ class ResolvedTsProgress extends CheckBase {
         if (isUpstream) this.judgeLock(lock, each, Math.max(leader.since, each.risen ?? at), record, report);
         continue;
       }
-      // The round that waits may have begun just before the last result was published.
+      // A CheckLeader round that waits for its time-out may have begun just before the last resolved ts was published.
       if (this.silent.delayRoundOf(store, each.since - RECENT_US, this.newestRegion)) continue;
       const says = ['resolved-ts-progress.stands-still', region, store, at - each.since] as const;
       report(this.violation(record, region, store, says));
@@ -309,7 +319,10 @@ class ResolvedTsProgress extends CheckBase {
     return range === undefined ? null : (isUpstream ? this.locks : this.downstreamLocks).oldestIn(range);
   }
 
-  /** A lock excuses its Region for as long as its client may come back, and a capture needs to find that it does not. */
+  /**
+   * Reports a lock that holds back a resolved ts for too long. A lock is excused while its client may come back, plus the time that a
+   * capture needs to find that it does not.
+   */
   private judgeLock(
     lock: StandingLock,
     { store, region }: Subscription,
@@ -321,7 +334,7 @@ class ResolvedTsProgress extends CheckBase {
     const name = `${lock.startTs} ${lock.key}`;
     if (this.reported.has(name)) return;
     if (!this.isCalm(store, Math.max(since, lock.until), at, this.basis.watchdogUs)) return;
-    // Only the Region of its primary can say what becomes of it.
+    // Only the Region of the lock's primary key can decide the transaction, so that Region must have had a leader for long enough.
     if (at - this.ledSince(lock.primary) <= this.basis.watchdogUs) return;
     this.reported.add(name);
     const held = [region, lock.startTs, lock.key, store, at - lock.until] as const;
@@ -338,7 +351,7 @@ class ResolvedTsProgress extends CheckBase {
     const others = this.down.filter((each) => each !== store);
     this.down = kind === 'process.crashed' || kind === 'process.paused' ? [...others, store] : others;
     if (kind !== 'process.crashed') return;
-    // Its connections break, which tells every subscriber. It may come back without a single peer.
+    // A crashed store's connections break, which notifies every subscriber. The store may come back without a single peer.
     for (const [name, each] of [...this.subscriptions]) if (each.store === store) this.end(name);
   }
 
@@ -359,7 +372,7 @@ class ResolvedTsProgress extends CheckBase {
     return leader === undefined || this.down.includes(leader.store) ? Infinity : leader.since;
   }
 
-  /** Nothing has disturbed the store for longer than the bound, counted from `since` on. */
+  /** True if nothing has disturbed the store for longer than `boundUs`, counted from `since` at the earliest. */
   private isCalm(store: StoreId, since: SimTime, at: SimTime, boundUs = BOUND_US): boolean {
     if (this.faults > 0) return false;
     const storeCalm = this.storeCalmSince.get(store) ?? 0;
@@ -383,7 +396,7 @@ function nameOf(event: {
   return `${event.store}/${event.region}/${event.requestId}`;
 }
 
-/** An entry of a Region's log as one number. */
+/** Packs a Region id and a log index into one number. */
 function entryOf(region: RegionId, index: number): number {
   return index * 0x100000 + region;
 }

@@ -42,9 +42,9 @@ interface Grant {
 
 class ResolvedTsQuorum extends CheckBase {
   private beliefs = new Map<RegionId, ReadonlyMap<StoreId, Belief>>();
-  /** By Region, then store: when a majority last agreed with that store that it leads. */
+  /** By Region, then store: the last time at which a majority regarded that store as leader. */
   private agreed = new Map<RegionId, ReadonlyMap<StoreId, SimTime>>();
-  /** Ascending. */
+  /** The timestamp grants of the upstream PD, in ascending order. */
   private grants: readonly Grant[] = [];
 
   constructor() {
@@ -100,7 +100,7 @@ class ResolvedTsQuorum extends CheckBase {
     at: SimTime,
   ): void {
     const before = this.beliefs.get(region) ?? new Map<StoreId, Belief>();
-    // Whoever had a majority had it until now.
+    // Any leader that had a majority before this change had it until now.
     for (const [candidate, belief] of before) {
       if (!belief.leader || !hasMajority(before, candidate)) continue;
       this.agreed.set(region, new Map([...(this.agreed.get(region) ?? [])]).set(candidate, at));
@@ -114,7 +114,7 @@ class ResolvedTsQuorum extends CheckBase {
     if (grantedAt === null) return;
     for (const region of regions) {
       const beliefs = this.beliefs.get(region) ?? new Map<StoreId, Belief>();
-      // Of the downstream cluster: its PD grants timestamps of its own, which are not kept here.
+      // Skip Regions of the downstream cluster: its PD grants its own timestamps, which are not tracked here.
       if (beliefs.get(store)?.stores.length === 0) continue;
       this.evaluations++;
       if (hasMajority(beliefs, store)) continue;
@@ -139,7 +139,10 @@ class ResolvedTsQuorum extends CheckBase {
   }
 }
 
-/** Learners count as members here, so an even number needs only half: less is asked than the store must ask. */
+/**
+ * True if enough members regard `store` as leader, in its term and epoch. Learners count as members here, so half of an even number is
+ * enough: the check requires less than the store must.
+ */
 function hasMajority(beliefs: ReadonlyMap<StoreId, Belief>, store: StoreId): boolean {
   const own = beliefs.get(store);
   if (own === undefined || !own.leader) return false;
@@ -152,7 +155,7 @@ function hasMajority(beliefs: ReadonlyMap<StoreId, Belief>, store: StoreId): boo
   return agreeing * 2 >= own.stores.length && agreeing > 0;
 }
 
-/** Shares the old list with older copies of the check; forgets what no resolved ts can be any more. */
+/** Appends a grant without mutating the list, which clones of the check share. Drops old grants that can no longer become a resolved ts. */
 function append(grants: readonly Grant[], grant: Grant): readonly Grant[] {
   return grants.length < 4_096 ? [...grants, grant] : [...grants.slice(2_048), grant];
 }

@@ -21,7 +21,7 @@ describe('resolved ts safety', () => {
       captured().write('a', 90).resolved(1, 100, [1, 11]).write('a', 101).write('p', 50, 'v', { region: 2 }),
     );
     expect(verdict.words).toEqual([]);
-    // Two INITIALIZED, one resolved, one write under a claim.
+    // Four evaluations: two INITIALIZED events, one resolved ts, and one write in a range that has a resolved ts.
     expect(verdict.evaluations).toBe(4);
   });
 
@@ -169,7 +169,10 @@ describe('resolved ts safety', () => {
 
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
-/** Random ranges, claims and writes; `expected` counts late writes by looking at every claim ever made. */
+/**
+ * Builds a trace of random ranges, resolved timestamps and writes. `expected` counts the late writes by comparing with every resolved ts
+ * ever published.
+ */
 function randomHistory(rng: Rng): { history: TraceBuilder; expected: number } {
   const history = new TraceBuilder();
   const claims: { store: number; from: string; to: string; ts: number }[] = [];
@@ -212,7 +215,7 @@ function randomHistory(rng: Rng): { history: TraceBuilder; expected: number } {
       history.proposed({ region, index: at, key, ts, store });
       waiting.push({ region, index: at, key, ts, by: store, first: true });
     } else if (waiting.length > 0) {
-      // The oldest of one Region is applied, on its proposer or elsewhere first.
+      // Apply the oldest pending write of one Region, either on its proposer or first on another store.
       const write = waiting.find((other) => other.region === region);
       if (write === undefined) continue;
       const elsewhere = write.first && rng.chance(1, 3);

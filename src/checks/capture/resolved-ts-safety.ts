@@ -34,7 +34,7 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** A store said: for these keys, everything up to `ts` has been seen. */
+/** A resolved ts that a store published for a key range: its promise that every write up to `ts` has been seen. */
 interface Claim {
   readonly ts: Ts;
   readonly store: StoreId;
@@ -47,30 +47,32 @@ function stronger(claim: Claim, held: Claim): boolean {
 }
 
 /**
- *   subscribed ──▶ scanning ──cdc.initialized──▶ normal ──cdc.error──▶ ended
- *                     └───────────cdc.error──────────────────────────────┘
+ * A capture's subscription to a Region on one store, with these states:
+ *
+ *     subscribed ──▶ scanning ──cdc.initialized──▶ normal ──cdc.error──▶ ended
+ *                       └───────────cdc.error──────────────────────────────┘
  */
 interface Subscription {
   readonly state: 'scanning' | 'normal' | 'ended';
-  /** The keys it is about: what was asked for, within the Region as its store had it then. Empty: null. */
+  /** The subscribed keys: the requested range, clipped to the Region as its store had it then. Null if that is empty. */
   readonly range: KeyRange | null;
   readonly resolved: Ts;
 }
 
 /**
- * The claim of each key is the largest resolved ts anybody published for it. A write is late when it takes
- * effect anywhere after a claim at or above its timestamp; also when the store that proposed it applies it
- * after that store's own claim, even if another store was faster.
+ * Checks that no write arrives below a published resolved ts. Each key's bound is the largest resolved ts that any store published for it.
+ * A write is late if it takes effect anywhere after a bound at or above its timestamp. It is also late if its proposer applies it after
+ * publishing such a bound itself, even if another store applied it earlier.
  */
 class ResolvedTsSafety extends CheckBase {
   private readonly writes: EffectiveWrites;
   private claims = new RangeMap<Claim>();
   private claimsOf = new Map<StoreId, RangeMap<Claim>>();
-  /** By store, then Region: that store's view of the Region. */
+  /** By store, then Region: the Region's key range as that store knows it. */
   private locals = new Map<StoreId, Map<RegionId, KeyRange>>();
-  /** By store, then `region/request`. */
+  /** The subscriptions by store, then by `region/request`. */
   private subscriptions = new Map<StoreId, Map<string, Subscription>>();
-  /** Writes in effect elsewhere that their proposer has still to apply: by Region, then index. */
+  /** Writes that another store has applied and their proposer has not yet: by Region, then log index. */
   private behind = new Map<RegionId, Map<number, readonly Proposal[]>>();
 
   constructor({ writes }: Basis) {
@@ -182,7 +184,7 @@ class ResolvedTsSafety extends CheckBase {
     report(this.violation(where, write.region, claim.store, says));
   }
 
-  /** The store will not apply these one by one any more. */
+  /** Stops waiting for a store to apply its own proposals up to index `upTo`, after a snapshot, a restart or the peer's removal. */
   private dropBehind(region: RegionId, store: StoreId, upTo: number): void {
     const list = this.behind.get(region);
     if (list === undefined) return;
@@ -237,7 +239,7 @@ class ResolvedTsSafety extends CheckBase {
       }
       if (known !== undefined && ts > known.resolved) subscriptions.set(name, { ...known, resolved: ts });
       const range = known === undefined ? (locals?.get(region) ?? null) : known.range;
-      // The timestamps of the second cluster say nothing of upstream writes.
+      // The timestamps of the downstream cluster say nothing about upstream writes.
       if (range === null || clusterOf(record.by) === 'recovery') continue;
       const claim: Claim = { ts, store, region, at: record.at };
       this.claims.raise(range.startKey, range.endKey, claim, stronger);
@@ -263,7 +265,7 @@ class ResolvedTsSafety extends CheckBase {
   }
 }
 
-/** In what state this subscription may not publish `ts`; null when it may. */
+/** Returns the state of the subscription that forbids it to publish `ts` as resolved; null if it may. */
 function stateAgainst(known: Subscription | undefined, ts: Ts): SubscriptionState | null {
   if (known === undefined) return ['subscription.unknown'];
   if (known.state === 'scanning') return ['subscription.scanning'];

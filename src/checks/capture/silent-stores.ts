@@ -5,15 +5,15 @@ import type { ByPeer, RegionRows } from '../basis/region-rows.ts';
 import { storeName } from '../basis/store-name.ts';
 
 /**
- * Whether a round of CheckLeader had to wait for its time-out. One round is for all Regions of a store, so one Region whose majority
- * depends on a silent store holds back the others too (tikv: components/resolved_ts/src/advance.rs).
+ * Determines whether a round of CheckLeader had to wait for its time-out. One round covers all Regions of a store, so one Region whose
+ * majority depends on an unresponsive store holds back the others too (tikv: components/resolved_ts/src/advance.rs).
  */
 export class SilentStores {
   /** The voters of a Region, as each of its stores knows them. */
   private readonly voters: ByPeer<readonly StoreId[]>;
-  /** By Region and the store that asks: who refused it last time. */
+  /** By Region and asking store: the stores whose last answer to its CheckLeader was a refusal. */
   private readonly refusers: ByPeer<readonly StoreId[]>;
-  /** When a question or its answer was last lost or held up, by `ASKER>ASKED`. */
+  /** When a CheckLeader request or its response was last lost or held up, by `ASKER>ASKED`. */
   private lostAt = new Map<string, SimTime>();
   private paused: readonly ProcessId[] = [];
 
@@ -47,7 +47,10 @@ export class SilentStores {
     this.paused = this.paused.filter((each) => each !== process).concat(isPaused ? [process] : []);
   }
 
-  /** Since `since` some voter was silent towards `asker`, and some Region up to `newest` had no majority that could end the round early. */
+  /**
+   * True if a CheckLeader round of `asker` may have timed out: since `since` some voter did not answer it, and some Region with an id up to
+   * `newest` had no majority that could end the round early.
+   */
   delayRoundOf(asker: StoreId, since: SimTime, newest: RegionId): boolean {
     const isSilent = (store: StoreId) =>
       this.paused.includes(`store-${store}`) ||

@@ -15,27 +15,27 @@ const INFO = {
   kinds: ['sink.sent', 'span.table-state'],
 } as const satisfies CheckInfo;
 
-/** A request of a capture, and the how-manieth holder of the span it was when it sent it. */
+/** A write request of a capture. `turn` is the capture's number among the span's successive holders when it sent the request. */
 interface Sent {
   readonly capture: CaptureId;
   readonly span: string;
   readonly turn: number;
 }
 
-/** The latest holder of a span of whom a write took effect, and since when. */
+/** The newest holder of a span that has had a write take effect, and when the first such write did. */
 interface Writer {
   readonly capture: CaptureId;
   readonly turn: number;
   readonly since: SimTime;
 }
 
-/** Requests kept: one that is older has long been answered or lost. */
+/** How many sink requests are remembered. Older ones have long been answered or lost. */
 const KEPT_MAX = 20_000;
 
 class SingleWriter extends CheckBase {
   private readonly writes: EffectiveWrites;
   private sent = new Map<number, Sent>();
-  /** How many holders each span has had, and the last turn of each capture in it. */
+  /** How many holders each span has had. `turns` has each capture's latest number among those holders. */
   private holders = new Map<string, number>();
   private turns = new Map<string, number>();
   private writers = new Map<string, Writer>();

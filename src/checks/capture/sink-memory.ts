@@ -13,7 +13,7 @@ const INFO = {
   kinds: ['cdc.sink-memory', 'sink.memory'],
 } as const satisfies CheckInfo;
 
-/** Errors are never refused: a few dozen bytes each. */
+/** The allowance above the quota for error messages, which are never refused and take a few dozen bytes each. */
 const SMALL_MESSAGES_BYTES = 4_096;
 
 class SinkMemory extends CheckBase {

@@ -13,10 +13,13 @@ const INFO = {
   kinds: ['span.table-state', 'puller.resolved', 'sink.wrote'],
 } as const satisfies CheckInfo;
 
-/** One pipeline: it begins with Replicating and may then write again what an earlier one wrote. */
+/**
+ * The state of one span on one capture. Each time that the capture takes the span it starts anew, and may write again what was written
+ * before.
+ */
 interface Pipeline {
   readonly resolved: Ts;
-  /** Per key: the newest change written. */
+  /** Per key: the timestamp of the newest change that the sink wrote. */
   readonly written: Map<string, Ts>;
 }
 

@@ -30,33 +30,33 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** Writes of a Region kept for subscriptions that begin behind what others have applied. */
+/** How many recent writes are kept per Region, for a subscription whose snapshot is older than what other stores have applied. */
 const KEPT_MAX = 128;
 
 interface Write {
   readonly index: number;
   readonly key: string;
   readonly ts: Ts;
-  /** A changefeed has marked it as a copy. */
+  /** True if a changefeed marked the write as a copy from the other cluster. */
   readonly marked: boolean;
 }
 
-/** `expected`: writes behind the snapshot that were not sent yet, in the order of the log. */
+/** A subscription to a Region on one store. `expected` has the writes after its snapshot that were not sent yet, in log order. */
 interface Subscription {
   readonly region: RegionId;
   readonly store: StoreId;
   readonly range: KeyRange;
   readonly filterLoop: boolean;
-  /** -1 until the snapshot is taken. */
+  /** The log index at which the subscription's snapshot was taken; -1 until then. */
   readonly cut: number;
-  /** Some writes behind the snapshot were forgotten before it was taken: what is sent may be unknown. */
+  /** True if the check had already dropped some writes after the snapshot's index, so the stream may send writes that it does not know. */
   readonly partial: boolean;
   readonly expected: Write[];
 }
 
 interface Recent {
   writes: Write[];
-  /** Writes up to here are forgotten. */
+  /** The log index up to which writes were dropped from `writes`. */
   forgotten: number;
 }
 
@@ -65,11 +65,11 @@ const NOTHING: Recent = { writes: [], forgotten: 0 };
 class SnapshotCut extends CheckBase {
   private readonly writes: EffectiveWrites;
   private readonly recent: ByRegion<Recent>;
-  /** By `store/region/request`; and which of them a Region has. */
+  /** The open subscriptions by `store/region/request`. `ofRegion` lists those keys for each Region. */
   private subscriptions = new Map<string, Subscription>();
   private ofRegion = new Map<RegionId, readonly string[]>();
 
-  /** A tool may read the changes of the downstream cluster, too. */
+  /** True if writes of both clusters are tracked, because a recovery tool may subscribe to the downstream cluster too. */
   private readonly both: boolean;
 
   constructor({ rows, writes, hasPoints }: Basis) {
@@ -154,7 +154,7 @@ class SnapshotCut extends CheckBase {
     const known = this.subscriptions.get(name);
     if (known === undefined) return;
     const { writes, forgotten } = this.recent.get(event.region) ?? NOTHING;
-    // Another store may have applied more than the one whose snapshot it is.
+    // Another store may already have applied entries beyond this store's snapshot.
     const expected = writes.filter((write) => write.index > event.index && wants(known, write));
     const partial = event.index < forgotten;
     this.subscriptions.set(name, { ...known, cut: event.index, partial, expected });

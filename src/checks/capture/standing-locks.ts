@@ -13,12 +13,12 @@ export interface StandingLock {
   readonly primary: string;
   readonly startTs: Ts;
   readonly since: SimTime;
-  /** Then its time is over: as its primary has it, whose client may have said since that it is alive. */
+  /** When the lock expires, going by its primary lock, whose time to live the client's heartbeats may have extended. */
   readonly until: SimTime;
   readonly ttlMs: number;
 }
 
-/** The prewritten locks of one cluster's transactions that stand now, and since when: by user key, the oldest first. */
+/** The prewrite locks that currently exist in one cluster, with the time at which each was written: by user key, oldest first. */
 export class StandingLocks {
   private locks = new Map<string, StandingLock>();
 
@@ -39,7 +39,7 @@ export class StandingLocks {
     });
   }
 
-  /** The lock in a range of encoded keys that has stood longest; null when there is none. */
+  /** Returns the oldest lock in a range of encoded keys; null if there is none. */
   oldestIn(range: KeyRange): StandingLock | null {
     for (const lock of this.locks.values()) if (rangeContains(range, encodeRawKey(lock.key))) return lock;
     return null;
@@ -51,7 +51,7 @@ export class StandingLocks {
     return copy;
   }
 
-  /** Whoever meets a lock asks its primary: the time of all of them is longer. */
+  /** Extends all locks of a transaction on its heartbeat, because whoever meets one of them checks the primary's time to live. */
   private onHeartBeat({ startTs, ttlMs }: EventOf<'txn.heart-beat-proposed'>): void {
     for (const [key, lock] of this.locks) {
       if (lock.startTs !== startTs || lock.ttlMs >= ttlMs) continue;

@@ -58,25 +58,28 @@ interface Skipped {
   readonly named: readonly string[];
 }
 
-/** What one changefeed owes its target. */
+/** The changes that one changefeed must deliver to its target, and those that have arrived. */
 class Debt {
-  /** By key, the version that a reader finds: the newest, or in a database the one that was written last. */
+  /** By key, the timestamp of the version that a reader of the target finds: the newest, or in a database the one that was written last. */
   shown = new NumberChunks();
-  /** In the order of their commit ts, as they took effect. */
+  /** The upstream changes that the checkpoint has not passed yet, in the order of their commit ts, as they took effect. */
   owed: { readonly key: string; readonly ts: Ts }[] = [];
-  /** By key, the timestamps that are there. */
+  /** By key, the timestamps of the changes that have reached the target. */
   there = new Map<string, readonly Ts[]>();
-  /** By key, the newest version that an incremental scan sent: older ones are owed no more. */
+  /** By key, the newest version that an incremental scan sent. Older versions no longer have to be delivered. */
   scanned = new Map<string, Ts>();
-  /** By key, the oldest version that the checkpoint has passed for that reason, until a newer one arrives. */
+  /**
+   * By key, the oldest version that the checkpoint passed undelivered because a scan sent a newer one. Removed when a version of the key
+   * arrives.
+   */
   overtaken = new Map<string, Ts>();
   range: KeyRange | null = null;
   startTs: Ts | null = null;
-  /** An operator has set the start: older subscriptions do not lower it. */
+  /** True once an operator has set the start ts, which older subscriptions then do not lower. */
   overwritten = false;
-  /** Where it, or its predecessor, started before an operator made it skip. */
+  /** The start ts that the changefeed, or its predecessor, had before an operator made it skip changes. */
   firstStartTs: Ts | null = null;
-  /** Changes that it passed over for that reason. */
+  /** The changes that the changefeed did not deliver because an operator made it skip them. */
   skipped: Skipped | null = null;
   readonly tally: KeyTally<Status>;
 
@@ -106,14 +109,17 @@ class Debt {
 
 class TargetCompleteness extends CheckBase {
   private debts = new Map<ChangefeedId, Debt>();
-  /** By target, what a changefeed left undone when it was removed or pointed elsewhere. A successor that starts later skips it. */
+  /**
+   * By target, what a changefeed had not delivered when it was removed or pointed elsewhere. A successor that starts later skips those
+   * changes.
+   */
   private left = new Map<string, Debt>();
   private changefeeds = new Map<number, ChangefeedId>();
   private readonly writes: EffectiveWrites;
   private readonly owed: OwedTables;
   private readonly keys: KeyTable;
   private readonly choices: Choices;
-  /** By key, its newest version upstream; below 0 where that is a deletion. */
+  /** By key, the timestamp of its newest upstream version; negated if that version is a delete. */
   private newest = new NumberChunks();
   /** The rows that exist upstream, by table. */
   private readonly rows: KeyTally<number>;
@@ -131,7 +137,7 @@ class TargetCompleteness extends CheckBase {
     return [...this.debts].map(([changefeed, debt]) => ({ changefeed, ...this.compare(changefeed, debt) }));
   }
 
-  /** Nothing is known of one that has not subscribed yet. */
+  /** Returns how far each changefeed's target is from upstream. Leaves out changefeeds that have not subscribed yet, whose range is unknown. */
   arrivals(): readonly Arrival[] {
     return this.targets()
       .filter(({ changefeed }) => this.debts.get(changefeed)?.range !== null)
@@ -248,7 +254,7 @@ class TargetCompleteness extends CheckBase {
   }
 
   private onCreated({ changefeed, sink }: EventOf<'changefeed.writes-to'>): void {
-    // Told again where something else of the changefeed was changed.
+    // The same sink is traced again when another setting of the changefeed is updated.
     if (this.debts.get(changefeed)?.sink === sink) return;
     this.end(changefeed);
     const spec = parseSinkUri(sink);
@@ -273,7 +279,7 @@ class TargetCompleteness extends CheckBase {
     this.debts.delete(changefeed);
   }
 
-  /** The range is the hull of everything subscribed, the start the smallest checkpoint asked from. */
+  /** Widens the changefeed's range to cover a subscription, and lowers its start ts to the smallest checkpoint subscribed from. */
   private onSubscribed({
     changefeed,
     requestId,
@@ -361,7 +367,7 @@ class TargetCompleteness extends CheckBase {
       if (there.includes(ts)) continue;
       if (missing++ === 0) first = [key, ts];
     }
-    // Only the newest are asked for again.
+    // Forget arrivals up to the checkpoint: only later ones are looked up again.
     for (const [key, tss] of debt.there) {
       const left = tss.filter((ts) => ts > checkpoint);
       if (left.length === 0) debt.there.delete(key);

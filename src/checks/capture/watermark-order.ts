@@ -25,7 +25,7 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 class WatermarkOrder extends CheckBase {
-  /** By changefeed and watermark; the resolved ts of a span also by its capture. */
+  /** The last value of each watermark, by changefeed and watermark name. A span's resolved ts is keyed by changefeed, capture and span. */
   private marks = new Map<string, Ts>();
   private owner = { process: '', revision: 0 };
   private revision = 0;
@@ -56,11 +56,11 @@ class WatermarkOrder extends CheckBase {
           this.violation(record, 0, 0, ['watermark-order.went-back', changefeed, watermark, before, ts]),
         );
     };
-    // A deposed owner may hear late of its last write. Readers take the largest, so that does no harm.
+    // A deposed owner may learn late that its last write succeeded. Readers take the largest value, so that does no harm.
     const deposed = this.owner.revision > 0 && record.by !== this.owner.process;
     switch (event.kind) {
       case 'changefeed.state-changed':
-        // A later changefeed of this name has neither syncpoints nor a redo log.
+        // Stop checking a removed changefeed: a later one of the same name has neither syncpoints nor a redo log.
         if (event.state === 'removed') this.changefeeds = this.changefeeds.filter((id) => id !== changefeed);
         return;
       case 'puller.resolved':
@@ -70,7 +70,7 @@ class WatermarkOrder extends CheckBase {
         below(event.ts, this.marks.get(`${changefeed} ${event.capture} ${event.span}`) ?? TS_ZERO);
         return;
       case 'changefeed.persisted':
-        // A new leader of etcd tells the last writes again.
+        // A new etcd leader traces the last writes again. Skip those repeats.
         if (event.revision <= this.revision) return;
         this.revision = event.revision;
         if (event.fresh) this.marks.delete(`${changefeed} resolved ts`);

@@ -24,13 +24,13 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** What one peer has told of itself. */
+/** One peer's commit, apply and disk indexes, as traced. */
 interface Position {
   committed: number;
   applied: number;
   persisted: number;
   leads: boolean;
-  /** What was committed while it led: that may be applied before its own disk has it. */
+  /** The highest index that the peer committed as leader. Entries up to it may be applied before the peer's own disk has them. */
   ledTo: number;
 }
 
@@ -71,7 +71,7 @@ class CommitOrder extends CheckBase {
         return;
       }
       case 'raft.snapshot-applied':
-        // While it was on its way to the disk, later entries may have come and been committed.
+        // While the snapshot was being written to disk, later entries may have arrived and been committed.
         this.begin(region, store, Math.max(at.committed, event.index), event.index, event.index);
         return;
       case 'raft.recovered':

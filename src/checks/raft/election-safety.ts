@@ -18,7 +18,7 @@ interface Leader {
 }
 
 class ElectionSafety extends CheckBase {
-  /** By Region, then term. */
+  /** The elected leaders by Region, then term. */
   private leaders = new Map<RegionId, Map<number, Leader>>();
 
   constructor() {
@@ -27,7 +27,7 @@ class ElectionSafety extends CheckBase {
 
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     const event = record.event;
-    // The lost replicas may have been in terms that the survivors reach only now.
+    // Forget the leaders after an unsafe recovery: the lost replicas may have been in terms that the survivors reach only now.
     if (event.kind === 'raft.forced') this.leaders.delete(event.region);
     if (event.kind !== 'raft.role-changed') return;
     if (event.role === 'leader') this.onLeader(event, record, report);

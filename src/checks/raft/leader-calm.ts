@@ -26,9 +26,12 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** Candidacies in a row, each in a newer term, to which nobody else answered. */
+/** The most elections in a row, each in a newer term, that a peer may start without any other peer voting. */
 const LONELY_MAX = 3;
-/** How long an old leader may overlap a new one (CheckQuorum ends it within an election timeout or two): this many times what it took the others to elect it. */
+/**
+ * An old leader may overlap a new one for this many times as long as it took to elect the new one. CheckQuorum ends the overlap within an
+ * election timeout or two.
+ */
 const OVERLAP_FACTOR = 8;
 
 interface Lonely {
@@ -40,11 +43,11 @@ interface Lonely {
 interface Leader {
   readonly store: StoreId;
   readonly term: number;
-  /** The last moment at which a follower confirmed its term or an entry of its own was committed. */
+  /** The last time at which a follower confirmed this leader's term or the leader committed an entry. */
   heardAt: SimTime;
 }
 
-/** An old leader that has not noticed. */
+/** A leader that was replaced and has not stepped down yet. */
 interface Replaced {
   readonly region: RegionId;
   readonly store: StoreId;
@@ -53,8 +56,8 @@ interface Replaced {
 }
 
 /**
- * Availability, not safety: both happen in the best of clusters for a moment. A process that is down or paused cannot
- * notice anything, so its time does not count.
+ * Checks that an isolated peer does not keep raising its term, and that a replaced leader steps down. This is availability, not safety:
+ * both happen briefly in any cluster. A process that is down or paused cannot notice anything, so its time does not count.
  */
 class LeaderCalm extends CheckBase {
   private lonely = new Map<RegionId, Lonely>();
@@ -81,7 +84,7 @@ class LeaderCalm extends CheckBase {
         this.onRole(event, record, report);
         return;
       case 'raft.voted':
-        // Somebody else answered: the candidate is not alone.
+        // Another peer voted, so the candidate is not isolated.
         if (this.lonely.get(event.region)?.store !== event.store) this.lonely.delete(event.region);
         return;
       case 'raft.committed': {
@@ -90,7 +93,8 @@ class LeaderCalm extends CheckBase {
         break;
       }
       case 'region.destroyed':
-        // A removed peer believes nothing any more. A new leader is removed in office if it commits what the one before proposed.
+        // A destroyed peer no longer counts as leader. A new leader is removed while it leads if it commits a removal that its predecessor
+        // proposed.
         if (this.leaders.get(event.region)?.store === event.store) this.leaders.delete(event.region);
         if (this.replaced.get(event.region)?.store === event.store) this.replaced.delete(event.region);
         break;
@@ -101,7 +105,7 @@ class LeaderCalm extends CheckBase {
       case 'process.started':
       case 'process.resumed':
         this.stopped.delete(storeName(event.process));
-        // What it held is handled first; then it must find out like everybody else.
+        // A restarted or resumed store first handles its queued work and must then learn of the new leader, so drop its deadlines.
         for (const [region, old] of this.replaced)
           if (`store-${old.store}` === storeName(event.process)) this.replaced.delete(region);
         break;
@@ -127,7 +131,7 @@ class LeaderCalm extends CheckBase {
     if (role === 'leader') {
       this.lonely.delete(region);
       if (old !== undefined && old.store !== store && !this.stopped.has(`store-${old.store}`)) {
-        // A transfer takes no time at all, but an old leader that hears nothing of it still needs its timeout.
+        // A leader transfer takes no time at all, but an old leader that does not hear of it still needs its election timeout to step down.
         const tookUs = Math.max(this.electionUs, record.at - old.heardAt);
         const deadline = record.at + OVERLAP_FACTOR * tookUs;
         this.replaced.set(region, { region, store: old.store, by: store, deadline });

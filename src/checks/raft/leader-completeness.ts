@@ -17,18 +17,18 @@ const INFO = {
   kinds: [...PeerLogs.kinds, 'raft.role-changed', 'raft.committed', 'raft.forced'],
 } as const satisfies CheckInfo;
 
-/** Entries `start … end`, all of `term`, committed while the Region was in `committedIn`. */
+/** Log entries `start … end`, all of `term`, that were committed during the term `committedIn`. */
 interface Committed {
   readonly start: number;
   end: number;
   readonly term: number;
   readonly committedIn: number;
-  /** What was committed before `start`. It never changes again. */
+  /** The run of entries committed before `start`, which is never modified again. */
   readonly before: Committed | null;
 }
 
 interface RegionState {
-  /** The newest entries. */
+  /** The Region's newest run of committed entries, which links to the older runs. */
   committed: Committed | null;
   last: number;
   /** The leader of the newest term, null when it stepped down or restarted. */
@@ -36,8 +36,8 @@ interface RegionState {
 }
 
 /**
- * Two moments matter: an election (is everything committed so far there?) and a commit (does a leader that was
- * elected meanwhile have it too?). The second catches an old leader that commits too late.
+ * Checks leader completeness at two moments: at an election (does the new leader have everything committed so far?) and at a commit (does a
+ * leader that was elected meanwhile have the entry too?). The second catches an old leader that commits too late.
  */
 class LeaderCompleteness extends CheckBase {
   private readonly regions: ByRegion<RegionState>;
@@ -196,7 +196,7 @@ class LeaderCompleteness extends CheckBase {
   }
 }
 
-/** A peer that has neither entries nor a snapshot misses everything. */
+/** Returns the first index of `run` that `log` lacks, or 0 if it has them all. A log with neither entries nor a snapshot lacks everything. */
 function firstMissing(log: TermRuns, run: TermRun): number {
   return log.last === 0 ? run.start : log.firstOther(run.start, run.end, run.term);
 }

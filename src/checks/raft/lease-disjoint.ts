@@ -21,13 +21,13 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** Who first applied the newest term seen in a Region. */
+/** The newest term applied in a Region, and the store that applied it first. */
 interface Newest {
   readonly term: number;
   readonly store: StoreId;
 }
 
-/** Where a Region went. */
+/** The Region that a source Region was merged into, and the store that first committed the merge. */
 interface Merged {
   readonly into: RegionId;
   readonly store: StoreId;
@@ -94,5 +94,5 @@ class LeaseDisjoint extends CheckBase {
   }
 }
 
-/** Reads by lease, against what other stores have applied by then. */
+/** Checks each lease read against what other stores have applied by then. */
 export const leaseDisjoint: CheckSpec = { ...INFO, create: (basis) => new LeaseDisjoint(basis) };

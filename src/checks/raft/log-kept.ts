@@ -11,7 +11,7 @@ const INFO = {
   kinds: ['raft.committed', 'process.crashed'],
 } as const satisfies CheckInfo;
 
-/** The process itself looks, whenever it hears what is committed. */
+/** Reports a panic as a violation. The process itself verifies its log, whenever it learns a commit index. */
 class LogKept extends CheckBase {
   constructor() {
     super(INFO);

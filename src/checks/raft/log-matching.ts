@@ -18,7 +18,7 @@ const INFO = {
   kinds: [...PeerLogs.kinds, 'raft.forced'],
 } as const satisfies CheckInfo;
 
-/** What the entry named by (index, term) is: its command, and the term of the entry before it (0: not known). */
+/** The content of the log entry at an index and term: the digest of its command, and the term of the entry before it (0 if not known). */
 interface Entry {
   readonly term: number;
   readonly digest: number;
@@ -26,23 +26,23 @@ interface Entry {
 }
 
 interface Gap {
-  /** The first entry behind it. */
+  /** The index of the first entry after the gap. */
   readonly from: number;
   readonly violation: Violation;
 }
 
 /**
- * An entry is named by its index and term. If each name stands for one command and one preceding name, then by
- * induction equal names mean equal prefixes. So one table per Region is enough; peers only need their terms.
+ * Checks Raft's log matching. If each pair of index and term has only one command and one preceding term, then by induction equal pairs
+ * mean equal prefixes. So one table of entries per Region is enough; of each peer's log only the terms are needed.
  */
 class LogMatching extends CheckBase {
-  /** Per index: term, digest, term before. The newest term seen at that index. */
+  /** For each log index, the entry of the newest term seen there: its term, its digest and the term before it. */
   private readonly newest: ByRegion<TripleChunks>;
-  /** Entries of other terms at an index; conflicts are rare. */
+  /** For each log index, the entries of older terms seen there. Such conflicts are rare. */
   private readonly others: ByRegion<Map<number, readonly Entry[]>>;
   /** The lowest index any peer ever appended, before which there are only snapshots. */
   private readonly first: ByRegion<number>;
-  /** By peer, where its log goes on behind entries that it lacks: the snapshot that has them may still be on its way to the disk. */
+  /** The gap in each peer's log that has one. It is not a violation yet: the snapshot that fills it may still be on its way to the disk. */
   private gaps = new Map<string, Gap>();
   private readonly logs: PeerLogs;
 
@@ -63,7 +63,10 @@ class LogMatching extends CheckBase {
     } else if (this.gaps.size > 0) this.settleGap(record.event, report);
   }
 
-  /** A snapshot before it closes the gap, a crash forgets it; on disk it stays. */
+  /**
+   * Decides a pending gap in a peer's log: a snapshot that covers it closes it, a crash discards it, and it is reported once the entries
+   * after it are on disk.
+   */
   private settleGap(
     event: Exclude<RecordFor<typeof INFO>['event'], { kind: 'raft.appended' | 'raft.forced' }>,
     report: Report,
@@ -89,7 +92,7 @@ class LogMatching extends CheckBase {
     const { from, terms, digests, store } = event;
     const log = this.logs.of(event.region, store);
     const first = this.first.get(event.region) ?? from;
-    // A log that nobody has heard of begins where the Region's logs begin, or with a snapshot.
+    // A peer's log that is not known yet must begin at the Region's first index, or with a snapshot.
     const next = log.formerLast === 0 ? first : log.formerLast + 1;
     this.evaluations++;
     if (from > next) {
@@ -118,7 +121,7 @@ class LogMatching extends CheckBase {
     }
   }
 
-  /** The entry with this index and term that another log has, where it is not the same; else null. */
+  /** Records an entry. Returns the different entry that another log has at the same index and term, or null if there is none. */
   private compare(region: RegionId, index: number, entry: Entry): Entry | null {
     const newest = this.newest.get(region) ?? this.newest.set(region, new TripleChunks());
     const term = newest.get(index, 0);

@@ -60,7 +60,7 @@ describe('log matching', () => {
       trace().appended(1, 1, 6, '5:1 5:2 5:3').appended(1, 2, 6, '5:1').appended(1, 2, 7, '5:2 5:3'),
     );
     expect(verdict.words).toEqual([]);
-    // Three appends without a gap, and three entries seen twice.
+    // Six evaluations: three appends without a gap, and three entries seen twice.
     expect(verdict.evaluations).toBe(6);
   });
 

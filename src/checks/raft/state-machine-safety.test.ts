@@ -112,7 +112,7 @@ describe('state machine safety', () => {
       expect(judge(stateMachineSafety, history).violations).toHaveLength(expected);
       if (expected > 0) wrong++;
     }
-    // Both outcomes must have been tried.
+    // The random histories must include both correct and wrong ones.
     expect(wrong).toBeGreaterThan(20);
     expect(wrong).toBeLessThan(150);
   });

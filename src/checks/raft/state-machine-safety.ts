@@ -18,7 +18,7 @@ const INFO = {
 } as const satisfies CheckInfo;
 
 class StateMachineSafety extends CheckBase {
-  /** Per index: term, digest, the store that applied it first. */
+  /** For each log index: the applied entry's term and digest, and the store that applied it first. */
   private readonly entries: ByRegion<TripleChunks>;
   /** The index at which the Region's first peers began. */
   private readonly first: ByRegion<number>;

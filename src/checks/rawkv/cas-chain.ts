@@ -23,11 +23,11 @@ interface Swap {
   readonly value: string | null;
 }
 
-/** The newest swap of a key. */
+/** The newest compare-and-swap of a key that took effect. */
 interface Link {
   readonly ts: number;
   readonly value: string | null;
-  /** The key was also written without the latch: nothing is promised any more (tikv#13573). */
+  /** True if the key was also written by a plain write, which takes no latch. The guarantee then no longer applies (tikv#13573). */
   readonly mixed: boolean;
 }
 
@@ -35,7 +35,7 @@ class CasChain extends CheckBase {
   private readonly keys: KeyTable;
   private readonly writes: EffectiveWrites;
   private begun = new Map<number, Swap>();
-  /** Per key; few keys are swapped. */
+  /** The newest swap of each key. A map is enough, because few keys are swapped. */
   private links = new Map<number, Link>();
 
   constructor({ keys, writes }: Basis) {
@@ -74,7 +74,7 @@ class CasChain extends CheckBase {
     const link = this.links.get(key);
     const swap = this.begun.get(write.request);
     if (swap === undefined) {
-      // A key that is swapped later begins with what it holds then.
+      // A plain write matters only if the key was swapped before. A key that is first swapped later starts from the value that it has then.
       if (link !== undefined) this.links.set(key, { ts: write.ts, value: write.value, mixed: true });
       return;
     }

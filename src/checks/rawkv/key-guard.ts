@@ -27,16 +27,16 @@ const INFO = {
 interface Stamped {
   readonly region: RegionId;
   readonly request: number;
-  /** Place in the log, 0 before it is proposed. */
+  /** The write's log index; 0 before it is proposed. */
   index: number;
-  /** Without a lock: the queue item in which it was stamped, and must be proposed. */
+  /** For a lock-free write, the simulator's queue item in which it got its timestamp and must also be proposed. Otherwise null. */
   readonly item: number | null;
 }
 
 interface StoreWrites {
-  /** Timestamps of locks whose writes have none yet, by request. */
+  /** By request: the timestamps of the memory locks whose writes have no timestamp yet. */
   readonly locked: InFlight<number, Ts>;
-  /** By the timestamp of the data. */
+  /** The writes that have a timestamp and are still in flight, by that timestamp. */
   readonly stamped: InFlight<Ts, Stamped>;
 }
 
@@ -50,7 +50,7 @@ class KeyGuard extends CheckBase {
   observe(record: RecordFor<typeof INFO>, report: Report): void {
     const { event } = record;
     if (event.kind === 'process.crashed') {
-      // Everything in memory is gone, the writes with it.
+      // A crash loses the store's memory locks, and the writes in flight with them.
       for (const store of this.stores.keys())
         if (event.process === `store-${store}`) this.stores.delete(store);
       return;
@@ -82,7 +82,7 @@ class KeyGuard extends CheckBase {
         );
         return;
       case 'raft.applied':
-        // From now on observers have it, and the lock may go.
+        // Once a write is applied, observers have seen it, and its memory lock may be released.
         if (stamped.size === 0) return;
         for (const [ts, write] of stamped)
           if (write.region === region && write.index > 0 && write.index < event.from + event.terms.length)

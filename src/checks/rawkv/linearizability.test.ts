@@ -6,7 +6,7 @@ import type { Failure } from '../../model/words/clients.ts';
 
 const trace = () => new TraceBuilder();
 
-/** a = '1', acknowledged. */
+/** Builds a trace with one acknowledged write, a = '1'. */
 function one(): TraceBuilder {
   return trace().put(1, 'a', '1', 10);
 }
@@ -90,7 +90,7 @@ describe('linearizability', () => {
         .swapped(2, 'a', held, 0);
     expect(judge(linearizability, race('x')).words).toEqual([]);
     expect(judge(linearizability, race('z')).words).toHaveLength(1);
-    // It would have swapped.
+    // A compare-and-swap that found null would have succeeded, so its failure is a violation.
     expect(judge(linearizability, race(null)).words).toHaveLength(1);
     const both = trace()
       .swap(1, 'a', null, 'x')

@@ -37,11 +37,11 @@ const INFO = {
 interface Begun {
   readonly key: number;
   readonly operation: Operation;
-  /** Value of a put or swap, for the words of a violation. */
+  /** The value that a put or compare-and-swap writes, kept for a violation's message. */
   readonly shown: string | null;
-  /** The request that carries it together with others; its own where it is alone. */
+  /** The id of the batch request that carries the operation, or the operation's own id if it was sent alone. */
   readonly carrier: number;
-  /** The number of its lost attempts' operation, once there is one. */
+  /** The id of the extra operation that represents this write's lost attempts, once an attempt was lost. */
   readonly ghost?: number;
 }
 
@@ -49,10 +49,10 @@ class Linearizability extends CheckBase {
   private readonly keys: KeyTable;
   private registers = new ListChunks<RegisterState>();
   private begun = new InFlight<number, Begun>();
-  /** Operations that nobody answers have numbers below every request. */
+  /** Counts the operations that are never answered (lost attempts and expiries). Their ids are negative, below every request id. */
   private ghosts = 0;
   private mortal = new MortalVersions();
-  /** Keys that were given up and have had answers since, and the number of these. */
+  /** Keys whose history became too complex to judge and that have had answers since. `unjudged` counts those answers. */
   private givenUp: ReadonlySet<string> = new Set();
   private unjudged = 0;
 
@@ -83,7 +83,7 @@ class Linearizability extends CheckBase {
         this.onFailed(event);
         return;
       case 'client.unknown':
-        // Stays open in its register; nobody waits for it any more.
+        // A write with an unknown outcome stays open in its register, but no answer is expected any more.
         if (event.op === 'get') this.onFailed(event);
         else this.begun.delete(event.request);
         return;
@@ -128,7 +128,10 @@ class Linearizability extends CheckBase {
     this.registers.set(key, begin(this.registers.get(key) ?? START, operation));
   }
 
-  /** A lost attempt may still be carried out, besides the next one: an operation of its own that nobody answers. */
+  /**
+   * Handles a retry. The lost attempt may still take effect besides the next one, so it becomes a separate operation that is never
+   * answered.
+   */
   private onRetried(event: EventOf<'client.retried'>): void {
     if (!isUndetermined(event.error)) return;
     for (const begun of [...this.begun.values()]) {
@@ -141,7 +144,7 @@ class Linearizability extends CheckBase {
     }
   }
 
-  /** A value may go away by itself from now on: a compare-and-swap to nothing that nobody asked for or answers. */
+  /** Handles a value whose time to live is over. It may vanish from now on, which is modelled as an unanswered compare-and-swap to absent. */
   private onExpired(event: EventOf<'raw.expired'>): void {
     if (event.cluster !== 'upstream') return;
     const expiry = this.mortal.judge(event);
@@ -167,7 +170,7 @@ class Linearizability extends CheckBase {
     }
     const outcome: Outcome = { seen: numberOf(event.value), swapped: event.op === 'cas' && event.ts !== 0 };
     if (!register.open.some((other) => other.id === event.request)) {
-      // Begun before a violation was told: it is believed.
+      // The operation began before a violation reset the register, so its answer is accepted unchecked.
       if (event.op !== 'get') this.registers.set(begun.key, believe(register, begun.operation, outcome));
       return;
     }
@@ -176,7 +179,7 @@ class Linearizability extends CheckBase {
     if (next.givenUp) this.onUnjudged(event.key);
     else this.evaluations++;
     if (!next.givenUp && next.states.length === 0) {
-      // Told once; from here on the answer is believed.
+      // Report the violation once, and continue as if the answer had been right.
       this.registers.set(begun.key, believe(register, begun.operation, outcome));
       report(this.violation(record, 0, 0, sayingOf(event, begun, register.open.length - 1)));
     }
@@ -195,7 +198,7 @@ class Linearizability extends CheckBase {
   }
 }
 
-/** Values are compared by hash. */
+/** Returns the number that represents a value in a register: its hash + 1, or `ABSENT` for null. */
 function numberOf(value: string | null): number {
   return value === null ? ABSENT : 1 + hash32(value);
 }

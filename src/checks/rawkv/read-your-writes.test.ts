@@ -4,7 +4,7 @@ import { judge, TraceBuilder } from '../testing.ts';
 
 const trace = () => new TraceBuilder();
 
-/** Value 7 at timestamp 50, acknowledged. */
+/** Builds a trace with one acknowledged write: a = '7' at timestamp 50. */
 function written(): TraceBuilder {
   return trace().put(1, 'a', '7', 50);
 }

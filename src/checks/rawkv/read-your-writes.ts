@@ -22,9 +22,9 @@ const INFO = {
 
 interface Read {
   readonly key: number;
-  /** The newest acknowledged version when it began. */
+  /** The key's newest acknowledged version when the read began. */
   readonly floor: AckedVersion;
-  /** Versions above the floor that took effect before it ended. */
+  /** The versions newer than `floor` that took effect before the read ended. */
   readonly newer: readonly AckedVersion[];
 }
 
@@ -32,7 +32,7 @@ class ReadYourWrites extends CheckBase {
   private readonly basis: Basis;
   private mortal = new MortalVersions();
   private reads = new InFlight<number, Read>();
-  /** Per key: the reads under way. */
+  /** Per key: the request ids of the reads in flight. */
   private readsOf = new InFlight<number, readonly number[]>();
 
   constructor(basis: Basis) {
@@ -97,7 +97,7 @@ class ReadYourWrites extends CheckBase {
     this.endRead(event.request);
     this.evaluations++;
     if (event.value === read.floor.value) return;
-    // The version it met has outlived its time; that it is none below the floor remains to be seen.
+    // An empty answer is right if the version that the read found has expired and is not older than the acknowledged one.
     if (event.value === null && event.ts >= read.floor.ts && this.mortal.isGone(event.key, event.ts)) return;
     if (read.newer.some((version) => version.value === event.value)) return;
     const { ts, value } = read.floor;

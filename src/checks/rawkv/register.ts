@@ -1,52 +1,55 @@
 import { EMPTY } from '../../base/lists.ts';
 
 /**
- * A register that several clients use at once, judged as it goes (just-in-time linearization): all states it may be in
- * are kept. A state knows the open writes that have taken effect in it, and what each open reader can have seen since it
- * began: whatever the register has held in that history. An answer keeps the states that explain it.
+ * The state of an online linearizability check (just-in-time linearization) of one register that several clients use at once. It keeps
+ * every state that the register may be in. A state has the open writes that have taken effect in it, and what each open read can have seen
+ * since it began: any value that the register has held in that history. An answer keeps only the states that explain it.
  *
  *     begin:  a reader sees what the register holds; a writer may take effect from now on
  *     answer: a writer takes effect now if it has not, open ones before it in every choice; a reader needs a state in
  *             which it can have seen what it says, and lets open writes take effect until there is one
  *
- * A write that nobody needs yet is left open: what it explains later it explains then. Everything is frozen and replaced.
+ * A write that no answer needs yet is left open, and can still explain a later answer. All values are immutable.
  */
 export interface RegisterState {
-  /** Begun and not answered; those that never will be stay. */
+  /** The operations that have begun and are not answered, including those that never will be. */
   readonly open: readonly Operation[];
   readonly states: readonly Possible[];
-  /** Too many possibilities: nothing is judged any more. */
+  /** True once there were too many open operations or possible states: the register is no longer checked. */
   readonly givenUp: boolean;
 }
 
 export interface Operation {
   readonly id: number;
   readonly op: 'put' | 'get' | 'delete' | 'cas';
-  /** What it writes, ABSENT for a delete. */
+  /** The value that the operation writes; `ABSENT` for a delete. */
   readonly value: number;
-  /** `cas`: what the register must hold. */
+  /** For a `cas`: the value that the register must hold for the swap to succeed. */
   readonly expected: number;
-  /** It stands for several lost attempts of one write, and may take effect any number of times. */
+  /** Set if the operation represents several lost attempts of one write, and so may take effect any number of times. */
   readonly repeats?: true;
 }
 
 export interface Outcome {
-  /** `get`, and a `cas` that did not swap: what it saw. */
+  /** The value that a `get`, or a `cas` that did not swap, has read. */
   readonly seen: number;
   readonly swapped: boolean;
 }
 
 interface Possible {
   readonly value: number;
-  /** Open writes that have taken effect, ascending. */
+  /** The ids of the open writes that have taken effect in this state, ascending. */
   readonly done: readonly number[];
-  /** Of each open reader, and of each swap that has not taken effect, in the order they began. */
+  /**
+   * The values that each open read, and each compare-and-swap that has not taken effect, can have seen. In the order in which those
+   * operations began.
+   */
   readonly readings: readonly Reading[];
 }
 
 interface Reading {
   readonly id: number;
-  /** Ascending. */
+  /** The values that the operation can have seen, ascending. */
   readonly values: readonly number[];
 }
 
@@ -76,8 +79,8 @@ export function begin(register: RegisterState, operation: Operation): RegisterSt
 }
 
 /**
- * An attempt of a write was lost, and nobody will answer it. All lost attempts of a write are one open operation: during an outage
- * a client makes dozens, and their orders would be too many to keep.
+ * Records an attempt of a write that was lost and will never be answered. All lost attempts of a write are one open operation: during an
+ * outage a client makes dozens, and their orders would be too many to keep.
  */
 export function loseAttempt(register: RegisterState, attempt: Operation): RegisterState {
   const at = register.open.findIndex(({ id }) => id === attempt.id);
@@ -85,10 +88,10 @@ export function loseAttempt(register: RegisterState, attempt: Operation): Regist
   return { ...register, open: register.open.with(at, { ...attempt, repeats: true }) };
 }
 
-/** The operation was answered so. No states left: nothing explains it. */
+/** Returns the register after an operation was answered with `outcome`. If it has no states left, no linearization explains the answer. */
 export function answer(register: RegisterState, operation: Operation, outcome: Outcome): RegisterState {
   const writes = hasWritten(operation, outcome);
-  // Most operations have their key to themselves: then a put or a delete needs no explanation.
+  // Fast path: most operations overlap no other on their key, and such a put or delete is always linearizable.
   const alone = register.open.every((other) => other.id === operation.id) && register.states.length === 1;
   if (alone && operation.op !== 'cas' && writes && register.states[0]?.done.length === 0)
     return holding(operation.value);
@@ -104,7 +107,8 @@ export function answer(register: RegisterState, operation: Operation, outcome: O
   for (let state = waiting.pop(); state !== undefined; state = waiting.pop()) {
     const explained = explain(state);
     if (explained !== null) found.set(nameOf(explained), explained);
-    // Whoever has its explanation needs no more of the open writes; a write may still have others just before it.
+    // A state that explains the answer needs no further open writes, unless the operation is a write that others may still directly
+    // precede.
     if (explained !== null && (!writes || state.done.includes(operation.id))) continue;
     for (const other of writers) {
       const next = takeEffect(state, other);
@@ -127,18 +131,18 @@ function holding(value: number): RegisterState {
   return { open: EMPTY, states: [{ value, done: EMPTY, readings: EMPTY }], givenUp: false };
 }
 
-/** It certainly never happened. */
+/** Removes an operation that certainly never took effect. */
 export function cancel(register: RegisterState, id: number): RegisterState {
   if (register.givenUp) return register;
   return {
     ...register,
     open: register.open.filter((other) => other.id !== id),
-    // Where it had been thought to have happened it did not.
+    // Drop the states that assumed that the operation had taken effect.
     states: register.states.filter((state) => !state.done.includes(id)).map((state) => forget(state, id)),
   };
 }
 
-/** After a violation: as if the answer had been right, and with nothing left to judge others by. */
+/** Resets the register after a violation, as if the answer had been right. No history is left to judge the other open operations by. */
 export function believe(register: RegisterState, operation: Operation, outcome: Outcome): RegisterState {
   const wrote = operation.op === 'put' || operation.op === 'delete' || outcome.swapped;
   const value = wrote ? operation.value : outcome.seen;
@@ -160,7 +164,7 @@ function afterRead(state: Possible, operation: Operation, { seen }: Outcome): Po
   return forget(state, operation.id);
 }
 
-/** An open write takes effect; null when it has already, or does not swap here. */
+/** Returns the state after an open write takes effect. Null if the write already has, or is a compare-and-swap that fails in this state. */
 function takeEffect(state: Possible, operation: Operation): Possible | null {
   const { id, op, value } = operation;
   const again = state.done.includes(id);
@@ -182,7 +186,7 @@ function forget(state: Possible, id: number): Possible {
   };
 }
 
-/** So that a state has one name, whatever the order of effects was. */
+/** Adds a number to a list and keeps it sorted, so that equal states get the same name whatever the order of effects was. */
 function ascending(numbers: readonly number[], more: number): readonly number[] {
   return numbers.length === 0 ? [more] : [...numbers, more].sort((a, b) => a - b);
 }

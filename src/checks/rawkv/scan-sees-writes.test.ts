@@ -7,7 +7,7 @@ class Trace extends TraceBuilder {
     const asked = { from: '', to: '', limit: 100, reverse: false, keyOnly: false, ...more };
     return this.add({ kind: 'client.scan-began', client: 'client-1', request: 99, ...asked });
   }
-  /** `a=1 b=2` */
+  /** Adds the result of a scan, with its rows written as `a=1 b=2`. */
   found(pairs: string): this {
     const rows = pairs === '' ? [] : pairs.split(' ').map((pair) => pair.split('='));
     return this.add({

@@ -27,10 +27,10 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** A scan under way: what was acknowledged when it began, and what has taken effect since. */
+/** A scan in flight, with the versions that were acknowledged when it began and those that have taken effect since. */
 interface Scan {
   readonly asked: EventOf<'client.scan-began'>;
-  /** Encoded. */
+  /** The scanned range, in encoded keys. */
   readonly range: KeyRange;
   readonly before: AckedVersions;
   readonly since: ReadonlyMap<number, readonly AckedVersion[]>;
@@ -114,7 +114,10 @@ class ScanSeesWrites extends CheckBase {
     return null;
   }
 
-  /** The key had another value at every moment of the scan; a scan of keys alone asks for any. */
+  /**
+   * True if the key did not have this value at any moment of the scan. For a keys-only scan (`value` undefined), true if the key never had
+   * any value during the scan.
+   */
   private neverHeld(scan: Scan, key: string, value: string | undefined): boolean {
     const held = this.heldBy(scan, this.basis.keys.idOf(key));
     return !held.some((version) => (value === undefined ? version.value !== null : version.value === value));
@@ -123,7 +126,7 @@ class ScanSeesWrites extends CheckBase {
   private leftOut(scan: Scan, { client, keys: found }: EventOf<'client.scanned'>): ViolationStatement | null {
     const { asked, range } = scan;
     const returned = new Set(found);
-    // Beyond the last one it was not asked for more.
+    // A scan that reached its limit need not return keys beyond its last one.
     const last = found.length < asked.limit ? undefined : found.at(-1);
     const end = last === undefined ? null : encodeRawKey(last);
     let missing: string | null = null;
@@ -134,7 +137,7 @@ class ScanSeesWrites extends CheckBase {
       if (!rangeContains(range, encoded)) continue;
       if (end !== null && (asked.reverse ? encoded < end : encoded > end)) continue;
       const held = this.heldBy(scan, id);
-      // What may have outlived its time, or was absent for a moment, may be left out.
+      // A key that may have expired, or was absent at some moment of the scan, may be left out.
       if (held.some(({ ts, value }) => value === null || this.mortal.find(key, ts) !== null)) continue;
       if (missing === null || key < missing) missing = key;
     }

@@ -4,7 +4,10 @@ import { linearizability } from './linearizability.ts';
 import { readYourWrites } from './read-your-writes.ts';
 import { judge, TraceBuilder } from '../testing.ts';
 
-/** What the checks of reads make of values that live for a while (the clock of the store that reads decides). */
+/**
+ * The expiry of the test value, in seconds. These tests cover how the checks of reads treat a time to live: the clock of the store that
+ * reads decides.
+ */
 
 const EXPIRE_S = 1_000;
 
@@ -17,7 +20,7 @@ function written(expireS: number | null = EXPIRE_S): TraceBuilder {
     .ack(1, 'put', 'a', '1', 10);
 }
 
-/** A read that finds nothing, because the store met the value of `a` at `wallMs` by its clock. */
+/** Adds a read that finds nothing, because the store took the value of `a` for expired at `wallMs` by its own clock. */
 function expired(history: TraceBuilder, wallMs: number): TraceBuilder {
   return history
     .invoke(2, 'get', 'a')

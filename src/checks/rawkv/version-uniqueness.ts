@@ -16,12 +16,12 @@ const INFO = {
   kinds: [],
 } as const satisfies CheckInfo;
 
-/** Bound on memory: older versions of a key are forgotten. */
+/** How many versions of each key are kept, to bound memory. Older ones are forgotten. */
 const VERSIONS_KEPT = 8;
 
 /**
- * Versions of a key in the order they took effect, each as timestamp, Region, index and term of its proposal, and hash of its value:
- * one list of numbers, because every copy of the checks has its own of each key.
+ * The versions of a key in the order they took effect, five numbers each: timestamp, Region, log index, term, and hash of the value. It is
+ * one flat list because every clone of the checks has its own list for each key.
  */
 type Versions = readonly number[];
 const FIELDS = 5;
@@ -60,7 +60,7 @@ class VersionUniqueness extends CheckBase {
     const twin = placeOf(known, ts);
     if (twin >= 0) {
       const [, otherRegion = 0, otherIndex = 0, otherTerm, otherValue] = known.slice(twin, twin + FIELDS);
-      // A batch may name a key twice: one version, and the later value stays (docs/protocols/raw-writes.md#one-timestamp-per-batch).
+      // A batch may write a key twice: that makes one version, with the later value (docs/protocols/raw-writes.md#one-timestamp-per-batch).
       const oneBatch = otherRegion === region && otherIndex === index && otherTerm === term;
       if (!oneBatch) {
         const entries = [index, region, otherIndex, otherRegion] as const;
@@ -74,7 +74,7 @@ class VersionUniqueness extends CheckBase {
   }
 }
 
-/** Where the version at `ts` begins, −1 without one. */
+/** Returns the offset in `versions` of the version at `ts`, or −1 if there is none. */
 function placeOf(versions: Versions, ts: number): number {
   for (let place = 0; place < versions.length; place += FIELDS) if (versions[place] === ts) return place;
   return -1;

@@ -24,11 +24,11 @@ interface Epoch {
 type Updated = EventOf<'region.updated'>;
 
 class EpochArithmetic extends CheckBase {
-  /** By store and Region. */
+  /** The current epoch of each peer, by store and Region. */
   private epochs = new Map<string, Epoch>();
-  /** Epoch after the entry, by Region and index: the same everywhere. */
+  /** The epoch after each log entry that changed it, by Region and index. It must be the same on every store. */
   private byEntry = new Map<string, string>();
-  /** The source of the merge that this store is carrying out right now. */
+  /** By store: the source Region of the merge that the store is committing right now. */
   private absorbing = new Map<StoreId, RegionId>();
 
   constructor() {
@@ -97,7 +97,7 @@ class EpochArithmetic extends CheckBase {
     }
   }
 
-  /** Replicas that applied the same entry must agree. */
+  /** Returns the broken rule if another replica got a different epoch from the same log entry; otherwise null. */
   private brokenEntry(event: Updated): EpochRule | null {
     if (['bootstrap', 'recovered', 'snapshot', 'split-new', 'created'].includes(event.reason)) return null;
     const entry = `${event.region}/${event.index}`;

@@ -26,15 +26,15 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** A Region that has announced its end on some store. */
+/** A merge's source Region whose PrepareMerge some store has applied. */
 interface Prepared {
   /** Index of the PrepareMerge. */
   readonly index: number;
-  /** Version since then: a write of this version came after it. */
+  /** The Region's epoch version since the PrepareMerge. A write with this version came after that entry. */
   readonly version: number;
 }
 
-/** A write of a prepared Region, until it is known whether it was applied. */
+/** A write proposed to a Region after its PrepareMerge, kept until it is known whether it was applied. */
 interface Late {
   readonly term: number;
   readonly key: string;
@@ -42,7 +42,7 @@ interface Late {
 }
 
 class MergeCompleteness extends CheckBase {
-  /** Last entry applied, by store and Region; absent where there is no peer. */
+  /** The last applied index of each peer; absent if the store has no peer of the Region. */
   private readonly applied: ByPeer<number>;
   private prepared = new Map<RegionId, Prepared>();
   private late = new Map<RegionId, ReadonlyMap<number, Late>>();
@@ -108,7 +108,7 @@ class MergeCompleteness extends CheckBase {
       const lost = [event.region, write.key, write.store] as const;
       const says = ['merge-completeness.late-write', ...lost, ...entries] as const;
       report(this.violation(record, event.region, event.store, says));
-      // One is enough: whatever follows is as lost.
+      // Report only the first late write: those that follow are lost in the same way.
       this.late.delete(event.region);
       this.prepared.delete(event.region);
       return;

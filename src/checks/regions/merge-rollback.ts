@@ -14,7 +14,7 @@ const INFO = {
   kinds: ['region.merge-prepared', 'region.merge-committed', 'region.merge-rolled-back', 'raft.forced'],
 } as const satisfies CheckInfo;
 
-/** How a merge, named by its source and the index of its PrepareMerge, ended, and where that was seen first. */
+/** How a merge ended, and the store that first showed it. A merge is identified by its source Region and the index of its PrepareMerge. */
 interface End {
   readonly how: 'committed' | 'rolled back';
   readonly store: StoreId;
@@ -54,7 +54,7 @@ class MergeRollback extends CheckBase {
     report: Report,
   ): void {
     const index = this.prepared.get(`${event.store}/${event.region}`);
-    // Its PrepareMerge came with a snapshot: which one it was is not known.
+    // The store got the PrepareMerge through a snapshot, so it is not known which merge is rolled back.
     if (index === undefined) return;
     this.onEnd(event.region, index, { how: 'rolled back', store: event.store }, record, report);
   }

@@ -27,22 +27,22 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** So many changed Regions are each held against all others of their store. */
+/** Up to this many changed Regions are each compared with all others on their store. With more, one pass in key order is tried first. */
 const FEW = 8;
 
-/** What the Region is by its newest epoch applied anywhere. */
+/** A Region's range at its newest epoch that any store has applied. */
 interface Authority extends KeyRange {
   readonly id: RegionId;
   readonly cluster: ClusterName;
   readonly version: number;
   readonly confVer: number;
-  /** The store that showed it first. */
+  /** The store that first traced this epoch of the Region. */
   readonly store: StoreId;
-  /** A merge took its range. */
+  /** True if the Region was merged into another. */
   readonly merged: boolean;
 }
 
-/** One store's own view. A source Region that waits to be absorbed does not count. */
+/** A Region as one store knows it. A merge's source that waits to be absorbed (`merging`) is not checked for overlaps. */
 interface LocalRegion extends KeyRange {
   readonly merging: boolean;
   readonly told: Authority;
@@ -54,9 +54,9 @@ interface Touched {
 }
 
 /**
- * A split or merge is one step of the world but several records: parent and children, target and source. So the
- * judgement waits for the end of the queue item in which something changed. Holes count once the cluster
- * serves (its first write, or its first change after bootstrap): before, its stores are still starting.
+ * Checks that Regions cover every key exactly once. A split or merge is one step of the simulation but several records (parent and
+ * children, target and source), so the check waits for the end of the queue item in which something changed. Gaps count only once the
+ * cluster serves (its first write, or its first change after bootstrap): until then its stores are still starting.
  */
 class RangePartition extends CheckBase {
   private regions = new Map<RegionId, Authority>();
@@ -65,12 +65,12 @@ class RangePartition extends CheckBase {
   private serving: Record<ClusterName, boolean> = { upstream: false, recovery: false };
   private changed: Record<ClusterName, boolean> = { upstream: false, recovery: false };
   private touched: Touched[] = [];
-  /** The last record that changed something not yet judged; null when all is judged. */
+  /** The last record with a change that is not checked yet; null if all changes are checked. */
   private pending: TraceRecord | null = null;
-  /** What is wrong at present, so that it is told once. */
+  /** The gaps and overlaps that each cluster has at present, so that each is reported only once. */
   private standing: Record<ClusterName, ReadonlySet<string>> = { upstream: new Set(), recovery: new Set() };
 
-  /** Stores that were given up. Until the recovery has finished, upstream may have holes and overlaps. */
+  /** The stores that an unsafe recovery declared lost. Until the recovery has finished, upstream may have gaps and overlaps. */
   private failed: readonly StoreId[] = [];
   private recovering = false;
 
@@ -107,7 +107,8 @@ class RangePartition extends CheckBase {
         this.serve(event.cluster, record);
         return;
       case 'process.crashed': {
-        // What it has on disk it will tell again when it recovers; it may be older than what it told before.
+        // Forget a crashed store's Regions. It traces those on its disk again when it recovers, and they may be older than what it traced
+        // before.
         const store = this.storeOf.get(event.process);
         if (store !== undefined) this.local.delete(store);
         return;
@@ -172,7 +173,10 @@ class RangePartition extends CheckBase {
     }
   }
 
-  /** When it has finished, the upstream Regions are the newest that the living stores have. */
+  /**
+   * Handles a step of an unsafe recovery. When the recovery has finished, the upstream Regions are the newest that the surviving stores
+   * have.
+   */
   private onRecovery({ named, says }: EventOf<'pd.unsafe-recovery'>, record: TraceRecord): void {
     this.failed = [...this.failed, ...(named ?? [])];
     this.recovering = says[0] !== 'recovery.finished';
@@ -223,7 +227,10 @@ class RangePartition extends CheckBase {
     for (const { store, region } of touched) this.judgeStore(store, region, record, report);
   }
 
-  /** A store that starts tells of all its Regions at once. In key order, neighbours answer for every pair. */
+  /**
+   * True if the changed Regions are all on one store, and no Regions there overlap. A fast path for a starting store, which traces all its
+   * Regions at once: in key order, only neighbours need comparing.
+   */
   private areApart(touched: RangePartition['touched']): boolean {
     const store = touched[0]?.store ?? 0;
     const local = this.local.get(store);
@@ -278,10 +285,10 @@ interface Flaw {
   readonly store: StoreId;
 }
 
-/** `regions` are in the order of their start keys. */
+/** Returns the gaps and overlaps among `regions`, which must be sorted by start key. */
 function gapsAndOverlaps(cluster: ClusterName, regions: readonly Authority[]): readonly Flaw[] {
   const found: Flaw[] = [];
-  /** The Region that reaches furthest so far. */
+  /** The Region with the largest end key so far. */
   let reach: Authority | null = null;
   for (const region of regions) {
     if (reach === null ? region.startKey !== '' : reach.endKey !== '' && reach.endKey < region.startKey) {

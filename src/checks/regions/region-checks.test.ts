@@ -263,7 +263,7 @@ describe('calm leadership', () => {
     ).toEqual([]);
     const removed = { kind: 'region.destroyed', region: 1, store: 1, reason: ['gone.no-member'] } as const;
     expect(judge(leaderCalm, later(replaced().add(removed))).words).toEqual([]);
-    // However soon it was replaced, as by a transfer, it has its election timeouts to notice.
+    // However quickly a leader was replaced, as by a transfer, it gets its election timeouts to step down.
     const check = leaderCalm.create(new Basis(0, false, [], 1_000_000));
     const found: unknown[] = [];
     for (const record of later(replaced()).records) check.observe(record, (each) => found.push(each));

@@ -38,7 +38,10 @@ class SplitKeys extends CheckBase {
   }
 }
 
-/** A versioned key is longer than the encoding of its user key: it does not come back the same. */
+/**
+ * True if a Region boundary is exactly an encoded user key. A key with a version suffix is longer, and changes when it is decoded and
+ * encoded again.
+ */
 function isWhole(boundary: string): boolean {
   try {
     return encodeMemcomparable(decodeMemcomparable(boundary)) === boundary;

@@ -27,17 +27,17 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** Refusals that follow each other without a pause of a second. */
+/** A series of StoreNotMatch refusals with at most a second between them. */
 interface Streak {
   readonly since: SimTime;
   readonly last: SimTime;
 }
 
 class StoreIdCheck extends CheckBase {
-  /** By capture, Region and the store that it asks for. */
+  /** The current series of refusals, by capture, Region and the store id that the capture asks for. */
   private streaks = new Map<string, Streak>();
   private readonly leaders: ByRegion<{ readonly store: StoreId; readonly since: SimTime }>;
-  /** When a process last crashed, or one of its Region heartbeats was lost. */
+  /** When each process last crashed, or had a Region heartbeat to PD lost or held up. */
   private unheardAt = new Map<ProcessId, SimTime>();
   private faults = 0;
 
@@ -89,7 +89,10 @@ class StoreIdCheck extends CheckBase {
     if (this.leaders.get(region)?.store === store) this.leaders.delete(region);
   }
 
-  /** Until PD hears of a new leader it names the former one, and a capture is right to ask for that. */
+  /**
+   * True if PD must have heard of the Region's current leader. Until then PD names the former leader, and a capture is right to ask for
+   * that one.
+   */
   private isLeaderKnownToPd(region: RegionId): boolean {
     const leader = this.leaders.get(region);
     if (leader === undefined || this.faults > 0) return false;

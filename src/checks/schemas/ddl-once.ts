@@ -24,10 +24,10 @@ class DdlOnce extends SchemaCheck {
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
     say: Say,
   ): void {
-    // Redo apply repeats a job at its checkpoint, and then writes all later rows again.
+    // Redo apply repeats a DDL job at its checkpoint, and then writes all later rows again, so start afresh.
     if (event.kind === 'recovery.began' && event.way === 'redo') changefeed.marks.clear();
     if (event.kind === 'sink.wrote') raise(changefeed, `table ${tableOfKey(event.key)}`, event.ts);
-    // The index itself comes again after a change of owner or a broken connection, and nothing can prevent that.
+    // ADD INDEX is exempt: it is sent again after a change of owner or a broken connection, and nothing can prevent that.
     if (event.kind === 'ddl.queued' && this.jobOf(event.version)?.op !== 'addIndex') {
       const copies = 1 + (changefeed.marks.get(`queued ${event.version}`) ?? 0);
       raise(changefeed, `queued ${event.version}`, copies);

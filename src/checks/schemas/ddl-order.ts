@@ -24,7 +24,7 @@ class DdlOrder extends SchemaCheck {
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
     say: Say,
   ): void {
-    // Rows go on while TiDB builds an index.
+    // A job also counts as arrived when the changefeed stops waiting for it: rows keep flowing while TiDB builds an index.
     if (event.kind === 'ddl.applied' || event.kind === 'ddl.finished')
       raise(changefeed, `job ${event.version}`, 1);
     if (event.kind !== 'sink.wrote') return;

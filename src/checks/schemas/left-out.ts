@@ -10,9 +10,12 @@ import type { KeyTally } from '../basis/key-tally.ts';
 import { raise } from './schema-check.ts';
 import type { WatchedChangefeed } from './schema-check.ts';
 
-/** What a target lacks because a table left its changefeed, or joined it late. That breaks no promise, and is told as damage. */
+/** Finds what a target lacks because a table left its changefeed, or joined it late. That breaks no guarantee, and is reported as damage. */
 
-/** Call with each upstream write. */
+/**
+ * Counts an upstream write that the changefeed does not replicate because a schema change took its table out. Call with each upstream
+ * write.
+ */
 export function countIfLost(changefeed: WatchedChangefeed, { key, ts }: Proposal, basis: Basis): void {
   if (basis.owed.row(changefeed.id, key, ts) !== false || basis.writes.isLate(key, ts)) return;
   const job = lostAt(changefeed, tableOfKey(key), ts, basis);
@@ -21,7 +24,10 @@ export function countIfLost(changefeed: WatchedChangefeed, { key, ts }: Proposal
   raise(changefeed, name, (changefeed.marks.get(name) ?? 0) + 1);
 }
 
-/** A range loses its table without anybody's intent. A rename out of a filter is told once it has cost a change. */
+/**
+ * Returns a caveat for each schema change that took a table out of the changefeed. Leaving the key range is never intended, so it is always
+ * reported; a rename out of the filter is reported once it has cost a change.
+ */
 export function lostTables(changefeed: WatchedChangefeed, check: string, basis: Basis): readonly Caveat[] {
   const { id, marks } = changefeed;
   return basis.writes.catalogue.jobs.flatMap((job): Caveat[] => {
@@ -41,7 +47,10 @@ export function lostTables(changefeed: WatchedChangefeed, check: string, basis: 
   });
 }
 
-/** A target keeps a table that left the filter. A later RENAME to its name meets “table exists”, which a sink takes for success. */
+/**
+ * Returns a caveat for each RENAME that the target ignored. A target keeps a table that left the filter, so a later RENAME to that name
+ * fails with “table exists”, which a sink treats as success.
+ */
 export function takenNames(changefeed: WatchedChangefeed, check: string, basis: Basis): readonly Caveat[] {
   const { id, marks } = changefeed;
   const renames = basis.writes.catalogue.jobs.filter(({ op }) => op === 'renameTable');
@@ -62,7 +71,10 @@ export function takenNames(changefeed: WatchedChangefeed, check: string, basis: 
   });
 }
 
-/** The rows that were last changed before a new filter took their table in. `newest`: by key, its commit ts; below 0 for a deletion. */
+/**
+ * Returns a caveat for the rows that were last changed before a new filter added their table. `newest` has each key's last commit ts,
+ * negated for a delete.
+ */
 export function rowsTakenInLate(
   { id, startTs }: WatchedChangefeed,
   newest: NumberChunks,
@@ -77,7 +89,7 @@ export function rowsTakenInLate(
     const key = basis.keys.keyOf(keyId);
     const ts = Math.abs(newest.get(keyId));
     if (ts <= startTs || ts > owed.takenInAt(id, key) || writes.isLate(key, Infinity)) return null;
-    // A target that never had the row need not hear of its deletion.
+    // A delete does not matter to a target that never had the row.
     const matters = newest.get(keyId) > 0 || owed.row(id, key, startTs + 1) === true;
     return matters && owed.row(id, key, ts) === false && owed.row(id, key, Infinity) === true ? true : null;
   });
@@ -92,7 +104,7 @@ export function rowsTakenInLate(
   ];
 }
 
-/** The changefeed carries this job, and its table no more. */
+/** True if the changefeed replicates this schema change, but no longer the table after it. */
 function loses({ id, startTs }: WatchedChangefeed, job: DoneJob, { owed }: Basis): boolean {
   return (
     job.ts > (startTs ?? Infinity) &&
@@ -102,7 +114,10 @@ function loses({ id, startTs }: WatchedChangefeed, job: DoneJob, { owed }: Basis
   );
 }
 
-/** Follows a table back through its ids, to the last job of it that the changefeed carried. */
+/**
+ * Returns the schema change that took a table out of the changefeed before `ts`, or null. Follows the table back through its ids, to its
+ * last job that the changefeed replicated.
+ */
 function lostAt(changefeed: WatchedChangefeed, table: number, ts: number, basis: Basis): DoneJob | null {
   let id: number | undefined = table;
   for (const job of basis.writes.catalogue.jobs.toReversed()) {

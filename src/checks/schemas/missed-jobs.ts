@@ -10,27 +10,30 @@ import type { Basis } from '../basis/basis.ts';
 import type { Arrival } from '../check.ts';
 import { targetOf } from '../basis/choices.ts';
 
-/** By name, the parts of each table. */
+/** The id, columns and indexes of each table, by table name. */
 type Tables = ReadonlyMap<string, readonly string[]>;
 
 /** A changefeed for as long as it writes to one target. */
 interface Writer {
   readonly target: string;
-  /** It brings the schema changes after this. Null until etcd has its next status. */
+  /** The changefeed replicates the schema changes after this timestamp. Null until etcd has its next status. */
   readonly fromTs: number | null;
 }
 
 interface Target {
-  /** Its tables began as they were then: the start of its first changefeed. */
+  /** The start ts of the target's first changefeed. The target's tables began as upstream's were at that time. */
   readonly baseTs: number;
   readonly got: ReadonlySet<number>;
-  /** By version, who passed the change over. */
+  /**
+   * The schema changes that the target missed, by schema version, each with the changefeed that skipped it and the command that caused
+   * that.
+   */
   readonly missed: ReadonlyMap<number, { readonly changefeed: ChangefeedId; readonly cause: Cause | null }>;
 }
 
 /**
- * The schema changes that a target will never get, because an operator let its changefeed begin after them or left their table out.
- * Its maps are replaced, never changed, so that copies share them.
+ * Tracks the schema changes that a target will never get, because an operator let its changefeed begin after them or filtered their table
+ * out. Its maps are replaced, never mutated, so that clones share them.
  */
 export class MissedJobs {
   constructor(
@@ -133,7 +136,10 @@ export class MissedJobs {
     this.targets = new Map(this.targets).set(name, { ...target, missed });
   }
 
-  /** It also needs what was done to a table while the filter left that out. A table that is new to it begins as it is then. */
+  /**
+   * True if the target needs this schema change, which includes a change to its table while the filter excluded that table. A table that is
+   * new to the target begins with its current schema.
+   */
   private isNeeded(id: ChangefeedId, job: DoneJob, { baseTs }: Target): boolean {
     const { owed } = this.basis;
     const { after } = job;
@@ -142,7 +148,7 @@ export class MissedJobs {
     );
   }
 
-  /** If it then does not come, that is a violation. */
+  /** True if some changefeed to this target must still deliver the schema change. If the change then does not arrive, that is a violation. */
   private isOnItsWay(target: string, job: DoneJob): boolean {
     return [...this.writers].some(
       ([id, writer]) =>
@@ -151,7 +157,10 @@ export class MissedJobs {
   }
 }
 
-/** The tables that the missed changes leave unlike upstream's, by name. Two changes can cancel each other out. */
+/**
+ * Returns the names of the target's tables that differ from upstream's because of missed schema changes. Two changes can cancel each other
+ * out.
+ */
 function wrongTables(catalogue: Catalogue, { baseTs, missed }: Target): string[] {
   const later = catalogue.jobs.filter(({ ts }) => ts > baseTs);
   const base: Tables = new Map(tablesAt(catalogue, baseTs).map((table) => [table.name, partsOf(table)]));
@@ -161,7 +170,7 @@ function wrongTables(catalogue: Catalogue, { baseTs, missed }: Target): string[]
   return [...names].filter((name) => String(upstream.get(name)) !== String(there.get(name))).sort();
 }
 
-/** Its id is one of them: a table that missed its TRUNCATE keeps the rows of the former one. */
+/** Lists a table's id, columns and indexes, for comparison. The id counts because a table that missed its TRUNCATE keeps its old rows. */
 function partsOf({ id, columns, indexes = [] }: Table): readonly string[] {
   return [
     `id ${id}`,
@@ -170,7 +179,7 @@ function partsOf({ id, columns, indexes = [] }: Table): readonly string[] {
   ].sort();
 }
 
-/** As a database would: by name, and only what the statement says. */
+/** Applies a schema change to `tables` as a database would: it finds the table by name, and changes only what the statement says. */
 function execute(tables: Tables, { before, after }: DoneJob): Tables {
   const next = new Map(tables);
   const held = before === null ? [] : tables.get(before.name);

@@ -8,7 +8,7 @@ import { CheckBase } from '../check.ts';
 import type { CheckInfo, Report } from '../check.ts';
 import type { OwedTables } from '../basis/owed-tables.ts';
 
-/** What every such check reads. */
+/** The kinds of event that every check of schema changes reads. */
 export const CHANGEFEED_KINDS = [
   'ddl.followed',
   'changefeed.persisted',
@@ -20,16 +20,19 @@ export const ONLY = 'changefeeds of a scenario with tables';
 
 export type Say = (says: ViolationStatement) => void;
 
-/** A changefeed from its start, or from where an operator has set its checkpoint. */
+/** What a schema check knows of a changefeed since its start, or since an operator last set its checkpoint. */
 export interface WatchedChangefeed {
   readonly id: ChangefeedId;
-  /** Null until etcd has its first status. */
+  /** The changefeed's start ts; null until etcd has its first status. */
   readonly startTs: Ts | null;
-  /** What the check has noted of it, under names of its own. */
+  /** The numbers that the check has noted for this changefeed, under keys that the check chooses. */
   readonly marks: Map<string, number>;
 }
 
-/** Follows the changefeeds and the catalogue, which it takes from the rows of the job table that took effect upstream. */
+/**
+ * The base class of the checks of schema changes. Tracks the changefeeds and the table catalogue, which comes from the rows of the DDL job
+ * table that took effect upstream.
+ */
 export abstract class SchemaCheck extends CheckBase {
   protected changefeeds = new Map<ChangefeedId, WatchedChangefeed>();
 

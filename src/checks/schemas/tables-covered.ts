@@ -32,7 +32,7 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** A table for as long as it keeps its id and its name. */
+/** The period in which a table keeps the same id and name. */
 interface Tenure {
   readonly table: Table;
   readonly fromTs: number;
@@ -40,7 +40,7 @@ interface Tenure {
 }
 
 class TablesCovered extends SchemaCheck {
-  /** By key, the commit ts of its newest version upstream; below 0 where that is a deletion. */
+  /** By key, the commit ts of its newest upstream version; negated if that version is a delete. */
   private newest = new NumberChunks();
   private readonly takenInLate = new Map<ChangefeedId, KeyTally<true>>();
 
@@ -85,7 +85,7 @@ class TablesCovered extends SchemaCheck {
     });
   }
 
-  /** `kind`: the events that tell how far a span is. */
+  /** Reports each table whose span has not reached the `claimed` timestamp. `kind` is the kind of event that shows a span's progress. */
   private compare(
     changefeed: WatchedChangefeed & { readonly startTs: Ts },
     kind: 'sink.flushed' | 'puller.resolved',
@@ -99,7 +99,7 @@ class TablesCovered extends SchemaCheck {
         continue;
       this.evaluations++;
       if ((changefeed.marks.get(`${kind} ${id}`) ?? 0) >= owed) continue;
-      // It is told once.
+      // Report each table only once.
       raise(changefeed, `${kind} ${id}`, Infinity);
       say([
         kind === 'sink.flushed' ? 'tables-covered.checkpoint' : 'tables-covered.redo',
@@ -124,7 +124,10 @@ class TablesCovered extends SchemaCheck {
     return tenures;
   }
 
-  /** `name`: empty for a raw key. */
+  /**
+   * Reports a change that reached the target although no filter of the changefeed accepts its table. `name` is the table's name, or empty
+   * for a raw key.
+   */
   private judgeChosen(changefeed: WatchedChangefeed, name: string, ts: Ts, say: Say): void {
     if (name === '' || changefeed.marks.has(`unchosen ${name}`) || !this.owed.neverChose(changefeed.id, name))
       return;

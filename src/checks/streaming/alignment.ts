@@ -7,7 +7,7 @@ const KINDS = [...CATALOGUE, 'stream.opening', 'stream.arrived', 'stream.took', 
 
 class Alignment {
   private readonly views = new Catalogue();
-  /** By actor of a join: the barrier that each input has delivered, and that is not passed yet. */
+  /** For each actor of a join: the epoch of the barrier that each input has delivered and that the join has not forwarded yet. */
   private readonly delivered = new Map<string, (Epoch | null)[]>();
 
   observe(event: EventIn<typeof KINDS>, demand: Demand): void {

@@ -59,7 +59,7 @@ class Answers {
     demand(right?.length === rows && digestOf(right) === digest, ['stream-answer.differs', stream, text]);
   }
 
-  /** None where the view had not reached the epoch in that version. */
+  /** Returns the view's last commit up to `epoch` in that storage version. Undefined if the view had not reached the epoch in that version. */
   private commitAt(key: string, version: number, epoch: Epoch): Commit | undefined {
     let commit = this.commits.get(key);
     while (commit !== undefined && commit.version > version) commit = commit.before;

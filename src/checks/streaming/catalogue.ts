@@ -5,7 +5,7 @@ import { parseSelect } from '../../model/streaming/sql.ts';
 import type { Select } from '../../model/streaming/sql.ts';
 import type { TraceEvent } from '../../model/trace.ts';
 
-/** A definition with those that it reads; a table has none. */
+/** A view's definition, with the definitions of the views that it reads. A table has no inputs. */
 export interface Tree {
   readonly name: ViewName;
   readonly select: Select;
@@ -32,7 +32,7 @@ export function keyOf(stream: string, view: ViewName): string {
   return `${stream}/${view}`;
 }
 
-/** The views of all clusters, as the trace has told of them. */
+/** The materialized views of all streaming clusters, as reconstructed from the trace. */
 export class Catalogue {
   private readonly views = new Map<string, KnownView>();
 
@@ -72,7 +72,7 @@ export class Catalogue {
     return [...this.views.values()].filter((view) => view.stream === stream);
   }
 
-  /** What it reads in its own database, each with the epoch of its snapshot. */
+  /** Returns the views that a view reads in its own database, each with the epoch of the snapshot that it starts from. */
   upstreams({ stream, name, inputs, snapshots }: KnownView): (KnownView & { readonly snapshot: Epoch })[] {
     return inputs.flatMap((input, i) => {
       const found = this.get(stream, input.name);

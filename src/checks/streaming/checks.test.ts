@@ -100,7 +100,7 @@ const twoEpochs = [
   committed('rich', 2, 1, [at(25)]),
 ];
 
-/** Two accounts are opened at ts 10; at ts 20 five move from one to the other. */
+/** Builds a trace in which two accounts are opened at ts 10, and 5 is transferred between them at ts 20. `events` follow. */
 function history(events: readonly TraceEvent[]): TraceBuilder {
   const trace = new TraceBuilder()
     .commitKey('t1_r0', 9, 10, 'balance=100')
@@ -118,7 +118,7 @@ function history(events: readonly TraceEvent[]): TraceBuilder {
   return trace;
 }
 
-/** Each history comes right and wrong. */
+/** The test cases: each builds its events correctly, or with `wrong`, with a planted violation. */
 const PLANTED: readonly (readonly [
   says: string,
   what: string,

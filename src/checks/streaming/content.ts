@@ -33,7 +33,7 @@ class Content {
   }
 }
 
-/** The tables at the end of every path within its database, each with how far it was read on that path. */
+/** Returns the tables that a view depends on within its database, once for each path to them, with how far they were read on that path. */
 function tablesOf(
   { name, inputs }: Tree,
   position: Position[number] | undefined,

@@ -7,7 +7,7 @@ const KINDS = ['stream.defined', 'stream.opening', 'stream.injected', 'stream.co
 
 class EpochOrder {
   private readonly committed = new Map<string, Epoch>();
-  /** Checkpoints since the view was opened that are not committed. */
+  /** For each view: the checkpoint epochs injected since it was opened that it has not committed yet. */
   private readonly injected = new Map<string, Epoch[]>();
 
   observe(event: EventIn<typeof KINDS>, demand: Demand): void {

@@ -18,7 +18,7 @@ const OF_CLUSTER = [
   'stream.merging',
   'stream.joined',
 ] as const;
-/** Watermarks are its clock: they come whatever meta does. */
+/** The events that the check reads. The queue's watermarks serve as its clock, because they arrive whatever the meta node does. */
 const KINDS = [
   ...OF_CLUSTER,
   'process.crashed',
@@ -29,18 +29,18 @@ const KINDS = [
 
 const PATIENCE_INTERVALS = 3;
 
-/** A running table, and what meta owes it. */
+/** A running table of a streaming cluster, with the barriers that the meta node has yet to collect and commit. */
 class Table {
   uncollected: Epoch[] = [];
-  /** When each checkpoint was collected that is not committed. */
+  /** The collection time of each checkpoint that is not committed yet. */
   readonly uncommitted: number[] = [];
 
-  /** `idleSince`: when its last barrier was collected or committed. */
+  /** `idleSince` is when the table's last barrier was collected or committed. */
   constructor(public idleSince: number) {}
 }
 
 class Cluster {
-  /** Meta has been up, with these settings, since then; Infinity while it is not. */
+  /** Since when the meta node has been running with the current settings; Infinity while it is down or paused. */
   ableSince = 0;
   private readonly views = new Catalogue();
   private readonly tables = new Map<ViewName, Table>();
@@ -62,7 +62,7 @@ class Cluster {
     if (event.kind === 'stream.restarting') this.judgeRestart(event, demand);
   }
 
-  /** While others restart, meta goes on to inject and to commit. */
+  /** Checks that the meta node keeps injecting and committing barriers for running tables while other views restart. */
   judgeProgress(demand: Demand, at: number): void {
     const { stream, intervalUs, isolation } = this.params;
     const [other] = this.restarting;
@@ -112,7 +112,7 @@ class Cluster {
     if (cause === 'commit') this.committing = false;
     if (!this.params.isolation || this.params.scope === 'global' || culprit === metaOf(stream)) return;
     const all = this.views.all(stream);
-    // A set visits what is added to it on the way.
+    // Iterating a set also visits the elements added meanwhile, so this loop finds the transitive closure.
     const reached = new Set(all.filter(({ name, process }) => name === culprit || process === culprit));
     for (const view of reached)
       for (const other of all) if (this.drags(view, other) || this.drags(other, view)) reached.add(other);
@@ -131,7 +131,7 @@ class Cluster {
 }
 
 class Isolation {
-  /** By the process of meta. */
+  /** The streaming clusters, by the process id of their meta node. */
   private readonly clusters = new Map<string, Cluster>();
 
   observe(event: EventIn<typeof KINDS>, demand: Demand, at: number): void {

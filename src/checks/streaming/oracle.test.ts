@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseSelect } from '../../model/streaming/sql.ts';
 import { evaluate } from './oracle.ts';
 
-// Listing these 400 million pairs would exhaust the heap.
+// Listing the 400 million pairs of this join would exhaust the heap.
 test('an aggregate over a join is evaluated without listing its pairs', () => {
   const table = { columns: ['id', 'balance'], rows: Array.from({ length: 20_000 }, (_, id) => [id, 5]) };
   const select = parseSelect(

@@ -17,24 +17,24 @@ export interface Relation {
 
 interface Version {
   readonly ts: Ts;
-  /** As the trace shows it; null: deleted. */
+  /** The row's value as the trace shows it; null for a delete. */
   readonly value: string | null;
   readonly before: Version | undefined;
 }
 
-/** Every version of every record upstream: a table that is created late reads the changefeed from its beginning. */
+/** Every version of every upstream row. All are kept because a streaming table that is created late reads the changefeed from its beginning. */
 export class Upstream {
   catalogue = ACCOUNTS_ONLY;
   private readonly newest = new Map<string, Version>();
 
-  /** Locks put the commits of a key in the order of their timestamps. */
+  /** Records an upstream commit. Locks ensure that the commits of a key arrive in timestamp order. */
   write({ kind, cluster, key, value, ts }: Proposal): void {
     const before = this.newest.get(key);
     if (kind !== 'txn.commit-proposed' || cluster !== 'upstream' || ts <= (before?.ts ?? 0)) return;
     this.newest.set(key, { ts, value, before });
   }
 
-  /** What a view must hold at a position. */
+  /** Returns the rows that a view must hold at a position in the changefeed. */
   viewAt({ select, inputs }: Tree, position: Position[number] | undefined): Relation {
     const read = typeof position === 'object' && position !== null ? position : [];
     if (inputs.length === 0)
@@ -46,7 +46,10 @@ export class Upstream {
     return read.length === 0 ? { ...result, rows: [] } : result;
   }
 
-  /** The newest change of each primary key that was committed under this name. No schema change takes a row out of the table. */
+  /**
+   * Returns a source table at `ts`: for each primary key, the newest change that was committed under this table name. No schema change
+   * removes a row from it.
+   */
   private tableAt(name: string, ts: number): Relation {
     const amount = name === ACCOUNTS.name ? 'balance' : 'amount';
     const found = new Map<number, Version & { readonly table: Table }>();
@@ -68,7 +71,7 @@ export class Upstream {
   }
 }
 
-/** The trace names a column that was added by its id: `amount=5 note=x c4=7`. */
+/** Returns one cell of a traced row, or the column's default. The trace names an added column by its id: `amount=5 note=x c4=7`. */
 function cellOf({ columns }: Table, name: string, value: string): string | null {
   const column = columns.find((each) => each.name === name);
   if (column === undefined) return null;
@@ -90,9 +93,9 @@ const TESTS: Readonly<Record<Comparison, (a: number | string, b: number | string
 /** Every row of the first list paired with every row of the second. A query without a join has one empty row as its second list. */
 type Product = readonly [left: readonly Row[], right: readonly Row[]];
 
-/** A query over whole relations, by the names of columns. A join can have millions of pairs, so aggregates never list them. */
+/** Evaluates a query over whole relations, finding columns by name. A join can have millions of pairs, so aggregates never list them. */
 export function evaluate({ items, from, on, where, groupBy }: Select, inputs: readonly Relation[]): Relation {
-  /** Which input has a column, and where. */
+  /** Finds a column by name: returns which input has it, and a function that reads it from a row. */
   const find = (name: string) => {
     const places = inputs.map(({ columns }, i) =>
       columns.findIndex((column) => name === column || name === `${from[i]?.alias}.${column}`),
@@ -100,7 +103,7 @@ export function evaluate({ items, from, on, where, groupBy }: Select, inputs: re
     const side = places.findIndex((place) => place >= 0);
     return { side, cell: (row: Row | undefined): Cell => row?.[places[side] ?? -1] ?? null };
   };
-  /** The rows of one input that pass its filters, by their join key and then by their part of the group key. */
+  /** Groups the rows of one input that pass its filters by their join key, and then by their part of the group key. */
   const partition = (side: number): Map<Cell, Map<string, Row[]>> => {
     const tests = where
       .map((test) => ({ ...test, ...find(test.column) }))
@@ -151,7 +154,7 @@ export function evaluate({ items, from, on, where, groupBy }: Select, inputs: re
   };
 }
 
-/** Each pair of a product as a group of its own. */
+/** Splits a cross product of rows into its pairs, each as a group of its own. */
 function pairsOf([left, right]: Product): Product[][] {
   return left.flatMap((a) => right.map((b): Product[] => [[[a], [b]]]));
 }

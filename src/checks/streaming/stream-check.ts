@@ -10,13 +10,13 @@ import type { Upstream } from './oracle.ts';
 export const CHECKPOINTS = 'risingwave: docs/dev/src/design/checkpoint.md';
 export const PARTIAL = 'risingwave#14041';
 
-/** One evaluation; `says` is reported unless it holds. */
+/** Counts one evaluation of a check, and reports the violation `says` if `holds` is false. */
 export type Demand = (holds: boolean, says: ViolationStatement) => void;
 export type EventIn<Kinds extends readonly TraceKind[]> = EventOf<Kinds[number]>;
 
-/** The state of a check, of a kind that `copyOf` copies. */
+/** The state and logic of a streaming check. It must be data that `copyOf` can copy. */
 interface Fold<K extends TraceKind> {
-  /** Is told of every write that takes effect. */
+  /** The upstream history, if the check needs it. It is given every write that takes effect. */
   readonly upstream?: Upstream;
   observe(event: EventOf<K>, demand: Demand, at: number): void;
 }

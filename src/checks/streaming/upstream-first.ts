@@ -5,7 +5,7 @@ import type { Demand, EventIn } from './stream-check.ts';
 class UpstreamFirst {
   private readonly views = new Catalogue();
 
-  /** Within one commit the trace names upstream views first. */
+  /** Relies on the trace listing upstream views first within one commit. */
   observe(event: EventIn<typeof CATALOGUE>, demand: Demand): void {
     this.views.observe(event);
     const view = this.views.get(event.stream, event.view);

@@ -5,10 +5,13 @@ import { tableOfKey } from '../../model/record-key.ts';
 import type { Ts } from '../../model/ts.ts';
 import type { TableNamed } from './read-changes.ts';
 
-/** The ids of the columns that the trace has names for. */
+/** The ids of the initial columns, which the trace calls by name. */
 const FIRST_IDS: Readonly<Record<string, number>> = { balance: 2, amount: 2, note: 3 };
 
-/** A row of the trace (`amount=5 note=x c4=7`) as a reader must get it in a change that was committed at `ts`. */
+/**
+ * Converts a traced row (`amount=5 note=x c4=7`) to what a consumer must get in a change committed at `ts`: the columns that its table had
+ * then.
+ */
 export function asMounted(
   catalogue: Catalogue,
   key: string,
@@ -28,7 +31,10 @@ export function asMounted(
     .join(' ');
 }
 
-/** Names change and come again, so they are looked up among the tables that the changes of one write were made to. */
+/**
+ * Returns a lookup of tables by name, among those that the changes of one write belong to. A global lookup would not do, because names
+ * change and are reused.
+ */
 export function tablesOfChanges(
   catalogue: Catalogue,
   { keys, tss }: { readonly keys: readonly string[]; readonly tss: readonly Ts[] },

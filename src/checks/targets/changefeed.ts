@@ -9,35 +9,38 @@ import type { ChangefeedScopes } from '../basis/changefeed-scopes.ts';
 import type { Choices } from '../basis/choices.ts';
 import type { OwedTables } from '../basis/owed-tables.ts';
 
-/** A changefeed for as long as it writes to one target. */
+/** What the check of target contents knows of a changefeed, for as long as it writes to one target. */
 export interface WatchedChangefeed {
   readonly id: ChangefeedId;
   readonly sink: string;
   readonly server: ProcessId;
-  /** The server and its topic or prefix: the name of its `Holdings`. */
+  /** The target's server and its topic or prefix. The target's contents are stored under this key. */
   readonly place: string;
   readonly isDatabase: boolean;
   readonly tablesOnly: boolean;
   readonly scopes: ChangefeedScopes;
   checkpoint: Ts;
-  /** Versions up to this one were judged, or are `due`. */
+  /** The number of the last upstream version that was either judged or added to `due`. */
   seen: number;
   readonly due: Set<number>;
-  /** How many of its changes lie beyond the checkpoint. */
+  /** How many changes that the changefeed must replicate are later than its checkpoint. */
   ahead: number;
-  /** Changes of raw keys in its range, which its format cannot carry. */
+  /** How many changes of raw keys in the changefeed's range were dropped because its format cannot carry them. */
   dropped: number;
-  /** What it lost to another changefeed that the document gave the same target. */
+  /**
+   * The findings caused by another changefeed to which the document gave the same target: their number and the first. Null if there are
+   * none.
+   */
   shared: { readonly count: number; readonly first: ViolationStatement } | null;
-  /** By span, the process that replicates it. */
+  /** By span, the process that replicates that span. */
   readonly holders: Map<string, ProcessId>;
-  /** Rows that are older than the changefeed, and that nobody had copied into the database. */
+  /** The keys of rows that are older than the changefeed, and that nobody had copied into the target database. */
   readonly neverCopied: Set<string>;
-  /** Those that a caveat names; null once they have changed. */
+  /** The keys of `neverCopied` that a caveat lists, cached; null after that set has changed. */
   neverCopiedNamed: readonly string[] | null;
-  /** The keys that differed when they were last judged, or when their judgement was put off. */
+  /** The keys that differed from upstream when they were last judged, or when their judgement was postponed. */
   readonly wrong: Set<number>;
-  /** The writes have ended, and it has passed them. */
+  /** True once the writes have ended and the changefeed has passed them. */
   isComplete: boolean;
 }
 
@@ -53,7 +56,7 @@ export function carries(
   );
 }
 
-/** What its target lacks by the user's choice, and what is not judged if the run ends now. */
+/** Returns a changefeed's caveats: what its target lacks by the user's choice, and what is not judged if the run ends now. */
 export function caveatsOf(changefeed: WatchedChangefeed, check: string, choices: Choices): readonly Caveat[] {
   const all: Caveat[] = [];
   const { id, ahead, dropped, neverCopied, shared } = changefeed;

@@ -49,16 +49,16 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** `{root}/{schema}/{table}/{version}/{date}/CDC{number}.{csv or json}` */
+/** Matches the path of a storage sink's data file: `{root}/{schema}/{table}/{version}/{date}/CDC{number}.{csv or json}`. */
 const DATA_FILE = /^(.*)(?:\/[^/]+){4}\/CDC\d+\.\w+$/;
 
-/** What a server with a lying disk will hold after a crash. */
+/** What a server will hold after a crash, while its disk acknowledges writes that it has not stored. */
 interface Durable {
   readonly fault: string;
   readonly places: ReadonlyMap<string, Holdings>;
 }
 
-/** A key that the target does not hold as upstream wrote it, and who wrote it there last. */
+/** A key that the target does not hold as upstream wrote it, and the last write to it in the target. */
 interface Wrong {
   readonly key: string;
   readonly last: LastWrite | undefined;
@@ -73,7 +73,7 @@ class TargetContents extends CheckBase {
   private changefeeds = new Map<ChangefeedId, WatchedChangefeed>();
   private places = new Map<string, Holdings>();
   private lyingDisks = new Map<ProcessId, Durable>();
-  /** By place, what a removed changefeed left unfinished, until another one writes there. */
+  /** By target, the caveat for what a removed changefeed left unfinished. Dropped when another changefeed writes there. */
   private abandoned = new Map<string, Caveat>();
   private drained = false;
 
@@ -245,7 +245,10 @@ class TargetContents extends CheckBase {
     }
   }
 
-  /** TRUNCATE goes by name: executed again, it takes the rows of the table that it made. */
+  /**
+   * Applies a TRUNCATE to a target database. It goes by table name, so when it is executed again it deletes the rows of the table that it
+   * created.
+   */
   private onDdl({ version }: EventOf<'ddl.applied'>, { id: changefeed, place }: WatchedChangefeed): void {
     const { keys, writes } = this.basis;
     const job = writes.catalogue.jobs.find((each) => each.version === version);
@@ -258,7 +261,7 @@ class TargetContents extends CheckBase {
     }
   }
 
-  /** Counts a change as present, and returns its version. */
+  /** Counts a change as present in the target, and returns the number of its upstream version; 0 if there is none. */
   private take(
     change: Change,
     by: WatchedChangefeed | undefined,
@@ -283,7 +286,7 @@ class TargetContents extends CheckBase {
     return version;
   }
 
-  /** Judges the versions that the checkpoint has passed. `finished`: later ones will never come. */
+  /** Judges the versions that the changefeed's checkpoint has passed. `finished` means that later ones will never arrive. */
   private judge(changefeed: WatchedChangefeed, finished: boolean, say: Say): void {
     const { id, checkpoint } = changefeed;
     const scope = changefeed.scopes.get(id);
@@ -305,7 +308,7 @@ class TargetContents extends CheckBase {
       };
   }
 
-  /** The action that is to blame for what a write left, if one is. */
+  /** Returns the command that is to blame for a wrong value left by the write `last`, or null if none is. */
   private causeOf({ id }: WatchedChangefeed, last: LastWrite | undefined): Cause | null {
     const { choices } = this.basis;
     if (last === undefined) return null;
@@ -313,7 +316,7 @@ class TargetContents extends CheckBase {
     return last.changefeed === id ? null : (choices.newest('second-writer', id)?.cause ?? null);
   }
 
-  /** Takes the versions that can be judged now off the list of those due, and returns the wrong ones. */
+  /** Judges the due versions that can be judged now, removes them from `due`, and returns the wrong ones. */
   private settleDue(changefeed: WatchedChangefeed, scope: Scope, finished: boolean): readonly Wrong[] {
     const { history } = this;
     const { checkpoint, due } = changefeed;
@@ -342,7 +345,7 @@ class TargetContents extends CheckBase {
         if (ts > scope.startTs && scopeHolds(scope, key, ts, this.basis.owed)) changefeed.dropped++;
         continue;
       }
-      // A database keeps only the newest version, and a scan of raw keys sends no other.
+      // A database keeps only a key's newest version, and a scan of raw keys sends only the newest, so older ones are not required.
       const newest = finished ? history.asOf(keyId, checkpoint) : history.newest(keyId);
       if ((changefeed.isDatabase || !isRow) && version !== newest) continue;
       this.evaluations++;
@@ -355,7 +358,10 @@ class TargetContents extends CheckBase {
     return wrong;
   }
 
-  /** A missing row that is older than the changefeed is not wrong: it is noted as never copied. */
+  /**
+   * True if the database's row differs from this version. A missing row that is older than the changefeed is not wrong: it is recorded as
+   * never copied.
+   */
   private isRowWrong(changefeed: WatchedChangefeed, version: number, { startTs }: Scope): boolean {
     const { history } = this;
     const keyId = history.get(version, 'key');
@@ -365,7 +371,7 @@ class TargetContents extends CheckBase {
       if (changefeed.neverCopied.delete(key)) changefeed.neverCopiedNamed = null;
       return false;
     }
-    // While a filter left the table out, the row may also have come back after a delete.
+    // While a filter excluded the table, a deleted row may also have been inserted again upstream.
     const takenIn = this.basis.owed.takenInAt(changefeed.id, key) as Ts;
     const isAbsent = row === undefined || (takenIn > 0 && row.value === null);
     const neverCopied = isAbsent && history.get(history.asOf(keyId, maxTs(startTs, takenIn)), 'digest') > 0;
@@ -376,8 +382,8 @@ class TargetContents extends CheckBase {
   }
 
   /**
-   * Another changefeed has yet to catch up on the row, or a former writer left it. That is a violation only once the writes have
-   * ended, since a later update mends it. Until then it counts as wrong.
+   * True if a row is to be judged later, because another changefeed has yet to catch up on it or a former writer left it. A difference is a
+   * violation only once the writes have ended, since a later update repairs it. Until then the row counts as wrong.
    */
   private isPutOff(
     { changefeed: by, culprit, value }: LastRow,
@@ -394,7 +400,10 @@ class TargetContents extends CheckBase {
     return true;
   }
 
-  /** Of the rows that the changefeed has settled: how many differ, how many there are, and their balances there and upstream. */
+  /**
+   * Compares the database's rows that the checkpoint has passed. Returns how many differ, how many there are, and the sums of their
+   * balances in the database and upstream.
+   */
   private compareRows(changefeed: WatchedChangefeed): [number, number, number, number] {
     const { history } = this;
     const { keys } = this.basis;
@@ -423,7 +432,7 @@ class TargetContents extends CheckBase {
       if (changefeed.place === place && version > 0) changefeed.due.add(version);
   }
 
-  /** A crash takes a server with a lying disk back to what it held when the fault began. */
+  /** Tracks servers whose disk falsely acknowledges writes: a crash takes such a server back to what it held when the fault began. */
   private followDisks(event: EventOf<'fault.began' | 'fault.healed' | 'process.crashed'>): void {
     if (event.kind === 'fault.began') {
       if (event.says[0] === 'fault.disk-lies' && !this.lyingDisks.has(event.says[1]))
@@ -449,7 +458,10 @@ class TargetContents extends CheckBase {
   }
 }
 
-/** In a topic or a folder a later version does not replace one that is missing. */
+/**
+ * Records whether a key is wrong. Only in a database can it become right again: in a topic or a folder a later version does not replace a
+ * missing one.
+ */
 function noteJudged({ wrong, isDatabase }: WatchedChangefeed, key: number, isWrong: boolean): void {
   if (isWrong || isDatabase) mark(wrong, key, isWrong);
 }
@@ -459,7 +471,7 @@ function mark(keys: Set<number>, key: number, isIn: boolean): void {
   else keys.delete(key);
 }
 
-/** Empty for a database. */
+/** Returns a sink's topic or root path; empty for a database. */
 function topicOrRoot(sink: SinkSpec): string {
   if ('topic' in sink) return sink.topic;
   return 'root' in sink ? sink.root : '';

@@ -37,7 +37,7 @@ test('a repeated change is not taken for a later one that wrote the same row aga
   const history = historyOf(['balance=1', 'balance=1', 'balance=2', 'balance=2']);
   expect(history.find({ type: 'INSERT', key, value: 'balance=1' }, 1)).toBe(1);
   expect(history.find({ type: 'UPDATE', key, value: 'balance=2', old: 'balance=1' }, 3)).toBe(3);
-  // A wrong old value is still found, so that it can be reported.
+  // A change with a wrong old value is still matched to its version, so that the mistake can be reported.
   expect(history.find({ type: 'UPDATE', key, value: 'balance=2', old: 'balance=9' }, 3)).toBe(4);
 });
 

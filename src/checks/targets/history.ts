@@ -10,11 +10,11 @@ import type { KeyTable } from '../basis/key-table.ts';
 import { asMounted } from './as-mounted.ts';
 import type { Change, ChangeType } from './read-changes.ts';
 
-/** What is kept of a version. `before` and `after` are versions of the same key, 0 for none. */
+/** The offsets of the numbers kept for each version. `before` and `after` are the previous and next version of the same key, 0 for none. */
 const FIELDS = { key: 0, ts: 1, digest: 2, before: 3, after: 4 } as const;
 const FIELD_COUNT = 5;
 
-/** 0 stands for no value. */
+/** Returns a hash of a value and its expiry; 0 for null. */
 export function digestOf(value: string | null, expireS = 0): number {
   return value === null ? 0 : hash32(value, expireS) + 1;
 }
@@ -24,10 +24,13 @@ export class History {
   count = 0;
   private fields = new NumberChunks();
   private newestOfKey = new NumberChunks();
-  /** The newest value of each row, to say how a database differs. */
+  /** The newest value of each row, kept to describe how a database differs. */
   private rows = new ListChunks<string | null>();
 
-  /** Where schemas change: by version, the row. How a reader gets it depends on jobs that may take effect after it. */
+  /**
+   * By version, the row's value; kept only in runs with schema changes. How a consumer gets the row depends on DDL jobs that may take
+   * effect after it.
+   */
   private values = new ListChunks<string | null>();
 
   constructor(
@@ -35,7 +38,7 @@ export class History {
     private readonly schemas: { readonly catalogue: Catalogue } = { catalogue: ACCOUNTS_ONLY },
   ) {}
 
-  /** Of a version as a reader gets it in a change of `ts`. */
+  /** Returns the digest of a version's value as a consumer gets it in a change committed at `ts`. */
   digest(version: number, ts = this.get(version, 'ts')): number {
     const value = this.values.get(version) ?? null;
     if (value === null) return this.get(version, 'digest');
@@ -65,7 +68,7 @@ export class History {
     return version;
   }
 
-  /** False for a repeat of the key's newest version. */
+  /** Adds a write as a new version. Returns false if it only repeats the key's newest version. */
   add(write: Proposal): boolean {
     const { ts, value } = write;
     const key = this.keys.idOf(write.key);
@@ -85,19 +88,19 @@ export class History {
   }
 
   /**
-   * The version with the value and commit ts of a change, 0 for none. It is nearly always the one that follows `last`. `isOwed` tells by
-   * the commit ts whether the reader should get a version at all.
+   * Returns the version with the value and commit ts of a change, or 0 if there is none. It is nearly always the one that follows `last`.
+   * `isOwed` says whether the consumer should get the version at a commit ts at all.
    */
   find(change: Change, last: number, isOwed: (ts: Ts) => boolean = () => true): number {
     const { key, value, ts, expireS, old } = change;
-    // Without their commit ts, the deletes of a key differ only in the row that they remove.
+    // In a format without commit ts, the deletes of a key differ only in the row that they remove.
     const removes = ts === undefined && value === null && old !== undefined;
     const digest = digestOf(value, expireS);
     const fits = (version: number) =>
       (ts === undefined || ts === this.get(version, 'ts')) &&
       this.digest(version) === digest &&
       (!removes || this.digestBefore(version) === digestOf(old));
-    // A row that was written again unchanged has two versions with one value.
+    // A row that was rewritten unchanged has two versions with the same value, so compare the type and the old value too.
     const agrees = (version: number) =>
       fits(version) &&
       this.typeOf(version) === change.type &&
@@ -106,7 +109,10 @@ export class History {
     return this.search(key, last, isDue) || this.search(key, last, fits);
   }
 
-  /** Without a commit ts several may fit: first the next one, then one that is repeated, then the oldest of the later ones. */
+  /**
+   * Returns a version of the key that fits, or 0. Without a commit ts several may fit: the one after `last` is preferred, then a repeat of
+   * an earlier one, then the oldest of the later ones.
+   */
   private search(key: string, last: number, fits: (version: number) => boolean): number {
     const next = this.get(last, 'after');
     if (next > 0 && fits(next)) return next;

@@ -2,21 +2,21 @@ import type { ChangefeedId } from '../../model/ids.ts';
 import type { Culprit } from '../../model/words/violations/targets.ts';
 import { ListChunks, NumberChunks } from '../basis/chunks.ts';
 
-/** Who wrote last where something is missing or wrong now. */
+/** The last write to something that is now missing or wrong in a target: its changefeed, and why it is suspect. */
 export interface LastWrite {
   readonly changefeed: ChangefeedId;
   readonly culprit: Culprit;
 }
 
-/** What one topic, one prefix of a bucket or one database holds, whichever changefeed wrote it. Versions are those of `History`. */
+/** What one topic, one prefix of a bucket or one database holds, whichever changefeed wrote it. Versions are numbered as in `history.ts`. */
 export class Holdings {
-  /** By version, how many messages or lines have it. */
+  /** By version, how many messages or file lines contain that version. */
   copies = new NumberChunks();
-  /** By key, the version that was read last. */
+  /** By key, the version that was last decoded from the target. */
   lastRead = new NumberChunks();
-  /** By path, the versions in a file. */
+  /** By path, the versions that each file contains. */
   files = new Map<string, readonly number[]>();
-  /** By version, the put that overwrote a file with it. */
+  /** By version, the write that overwrote a file which contained that version. */
   overwritten = new ListChunks<LastWrite>();
   /** By key, the row in a database; its value is null after a delete. */
   rows = new ListChunks<LastWrite & { readonly value: string | null }>();

@@ -13,15 +13,15 @@ import { tsOfWire, wireMs } from '../../model/wire-time.ts';
 
 export type ChangeType = 'INSERT' | 'UPDATE' | 'DELETE' | 'PUT';
 
-/** A change as its bytes tell it. A row is written as in the trace: `balance=97 note=…`. */
+/** A change as decoded from a message or file. A row's value is written as in the trace: `balance=97 note=…`. */
 export interface Change {
   readonly type: ChangeType;
   readonly key: string;
-  /** Null after a delete. */
+  /** The new value; null for a delete. */
   readonly value: string | null;
-  /** Null: there was no row. Absent where the format does not tell. */
+  /** The row's old value; null if there was no row. Absent if the format does not include it. */
   readonly old?: string | null;
-  /** Absent where the format does not tell. */
+  /** The commit ts; absent if the format does not include it. */
   readonly ts?: Ts;
   readonly expireS?: number;
 }
@@ -29,12 +29,15 @@ export interface Change {
 /** A row's cells by the names of their columns. */
 export type Cells = Readonly<Record<string, string | number | null | undefined>>;
 
-/** The table that a name such as `bank.accounts` stood for when the changes were made. It throws on any other. */
+/** Returns the table that had a name such as `bank.accounts` when the changes were made. Throws for any other name. */
 export type TableNamed = (name: string) => Table;
 
 export const accountsOnly: TableNamed = (name) => must(name === ACCOUNTS.name ? ACCOUNTS : null, 'table');
 
-/** A cell that the table has no column for comes last, and makes the row differ from upstream's. */
+/**
+ * Converts a row's cells to the key and value that the trace uses. A cell that the table has no column for comes last, and makes the row
+ * differ from upstream's.
+ */
 export function tracedRow(table: Table, cells: Cells): { readonly key: string; readonly value: string } {
   const names = new Set([...table.columns.map(({ name }) => name), ...Object.keys(cells)]);
   names.delete('id');
@@ -45,7 +48,7 @@ export function tracedRow(table: Table, cells: Cells): { readonly key: string; r
   return { key: recordKey(table.id, Number(cells['id'])), value: columns.join(' ') };
 }
 
-/** Only Open Protocol gives its messages a key. */
+/** Decodes the changes in a queue message: as Open Protocol if the message has a key, and otherwise as Canal-JSON. */
 export function readMessage(key: string, value: string, named = accountsOnly): readonly Change[] {
   if (key === '') return readCanalJson(value, named);
   const values = framed(value);
@@ -74,7 +77,7 @@ function readCanalJson(text: string, named: TableNamed): readonly Change[] {
   });
 }
 
-/** `I`, `U` or `D`, table, schema, perhaps the commit ts, and the columns. An update has no old row. */
+/** Decodes a CSV line: `I`, `U` or `D`, table, schema, an optional commit ts, and the columns. An update has no old row. */
 function readCsv(line: string, named: TableNamed): readonly Change[] {
   const [letter, table, schema, ...rest] = [...line.matchAll(/"([^"]*(?:""[^"]*)*)"|[^,]+/g)].map(
     ([plain, quoted]) => quoted?.replaceAll('""', '"') ?? (plain === '\\N' ? null : plain),
@@ -92,9 +95,9 @@ function readCsv(line: string, named: TableNamed): readonly Change[] {
 
 function readOpenEvent(key: string, value: string, named: TableNamed): readonly Change[] {
   const { t, ts, scm, tbl, k } = parsed(key) as { t: number } & Record<'ts' | 'scm' | 'tbl' | 'k', string>;
-  // A resolved ts.
+  // Event type 3 is a resolved ts, which has no changes.
   if (t === 3) return [];
-  // A raw key of TiKV-CDC, behind the four bytes of its keyspace.
+  // Event type 4 is a raw key of TiKV-CDC, which follows the four bytes of its keyspace.
   if (t === 4) {
     const { op, v = '', ex } = parsed(value) as { op: number; v?: string; ex?: number };
     return [
@@ -135,12 +138,12 @@ function tsOf(digits: string): Ts {
   return must(tsOfWire(digits), 'commit ts');
 }
 
-/** A commit ts has more digits than a number holds, so it is read as text. */
+/** Parses JSON, reading a commit ts as a string, because it has more digits than a number can hold. */
 function parsed(json: string): unknown {
   return JSON.parse(json.replace(/("(?:ts|commitTs)":)(\d{18})/, '$1"$2"'));
 }
 
-/** Each part follows its length in eight bytes. */
+/** Splits bytes into parts, each of which is preceded by its length in eight bytes. */
 function framed(bytes: string): readonly string[] {
   const parts: string[] = [];
   for (let at = 0; at < bytes.length;) {
@@ -152,10 +155,10 @@ function framed(bytes: string): readonly string[] {
   return parts;
 }
 
-/** Browsers, workers and Node all have it. */
+/** Decodes base64. It is a global in browsers, workers and Node. */
 declare function atob(text: string): string;
 
-/** The bytes are UTF-8. */
+/** Decodes base64 whose bytes are UTF-8 text. */
 function fromBase64(text: string): string {
   return atob(text).replaceAll(/[\x80-\xff]+/g, (bytes) =>
     decodeURIComponent(bytes.replaceAll(/./g, (byte) => `%${byte.charCodeAt(0).toString(16)}`)),

@@ -2,21 +2,21 @@ import { must } from '../../base/assert.ts';
 import { accountsOnly, tracedRow } from './read-changes.ts';
 import type { Cells } from './read-changes.ts';
 
-/** What a statement does to one row. */
+/** What an SQL statement does to one row. */
 export interface RowWrite {
   readonly key: string;
-  /** Null: the row is deleted. */
+  /** The row's new value; null if the row is deleted. */
   readonly value: string | null;
-  /** An UPDATE changes nothing where the row is missing. */
+  /** True for an UPDATE, which changes nothing if the row is missing. */
   readonly ifPresent: boolean;
 }
 
 const STATEMENT = /^(INSERT|REPLACE|UPDATE|DELETE) (?:INTO |FROM )?`(\w+)`\.`(\w+)` (.*)$/;
 const ESCAPED: Readonly<Record<string, string>> = { 0: '\0', n: '\n', r: '\r', Z: '\u001a' };
 
-/** Reads the text of a statement as a database would, and throws on any other SQL than a sink's. */
+/** Parses an SQL statement into the row writes that a database would make. Throws on any SQL that a sink does not generate. */
 export function readStatement(text: string, named = accountsOnly): readonly RowWrite[] {
-  // Strings become `$0`, `$1`, …, so that nothing in them is taken for SQL.
+  // Replace string literals by `$0`, `$1`, …, so that nothing in them is parsed as SQL.
   const strings: string[] = [];
   const shape = text.replaceAll(/'([^'\\]*(?:\\.[^'\\]*)*)'/gs, (_, inner: string) => {
     strings.push(inner.replaceAll(/\\(.)/gs, (__, letter: string) => ESCAPED[letter] ?? letter));

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { readFile, readMessage } from './read-changes.ts';
 import { readStatement } from './read-sql.ts';
 
-/** No workload deletes rows or writes odd notes, so runs do not reach these cases. */
+/** No workload deletes rows or writes unusual notes, so simulated runs do not reach the cases tested here. */
 
 test('reads deletes, nulls and quotes from CSV', () => {
   const body = '"D","accounts","bank",3,-7,"a ""b"", c"\r\n"U","accounts","bank",4,0,\\N\r\n';

@@ -162,7 +162,7 @@ function randomHistory(rng: Rng): TraceBuilder {
   return history;
 }
 
-/** The slow, obvious way: writes with an acknowledged one before them that has no smaller timestamp. */
+/** A naive reference: counts the writes that began after a write of the same key with no smaller timestamp was acknowledged. */
 function pairsInTheWrongOrder(records: readonly TraceRecord[]): number {
   const invoked = new Map<number, number>();
   const acked: { key: string; ts: number; n: number }[] = [];

@@ -18,10 +18,10 @@ const INFO = {
   kinds: ['client.invoked', 'client.acked', 'client.failed'],
 } as const satisfies CheckInfo;
 
-/** A put or delete that began: no write of it may have a timestamp at or below `floor`. */
+/** A write that a client has begun. It must not take effect with a timestamp at or below `floor`. */
 interface Begun {
   readonly key: number;
-  /** Largest timestamp acknowledged for the key when it began, 0 for none. */
+  /** The largest timestamp acknowledged for the key when the write began; 0 for none. */
   readonly floor: number;
 }
 
@@ -30,7 +30,7 @@ class Causality extends CheckBase {
   private readonly writes: EffectiveWrites;
   /** Per key: largest acknowledged timestamp. */
   private acked = new NumberChunks();
-  /** By request; those whose outcome stays unknown remain, because they may still take effect. */
+  /** The writes in flight, by request. Those with an unknown outcome stay, because they may still take effect. */
   private begun = new InFlight<number, Begun>();
 
   constructor({ keys, writes }: Basis) {
@@ -68,11 +68,11 @@ class Causality extends CheckBase {
     return copy;
   }
 
-  /** Catches a write that took effect in the past even if its client never hears of it. */
+  /** Checks a write when it takes effect, which catches too small a timestamp even if the client never gets an answer. */
   private onEffective(write: Proposal, applied: Applied, report: Report): void {
     if (write.cluster !== 'upstream') return;
     const begun = this.begun.get(write.request);
-    // A batch has one request and several keys; the client names the first.
+    // A batch has one request id and several keys. Only the first key, which the client traces under that id, is checked here.
     if (begun === undefined || begun.key !== this.keys.idOf(write.key)) return;
     this.compare(begun, write, applied, write.region, write.store, report);
   }
@@ -80,7 +80,7 @@ class Causality extends CheckBase {
   private onAcked(event: EventOf<'client.acked'>, record: TraceRecord, report: Report): void {
     const begun = this.begun.get(event.request);
     if (begun === undefined) return;
-    // The write was judged when it took effect; here the answer to the client is.
+    // The write was checked when it took effect; this checks the timestamp in the answer to the client.
     this.compare(begun, event, record, 0, 0, report);
     this.begun.delete(event.request);
     if (event.ts > this.acked.get(begun.key)) this.acked.set(begun.key, event.ts);
@@ -97,7 +97,7 @@ class Causality extends CheckBase {
     if (begun.floor === 0) return;
     this.evaluations++;
     if (ts > begun.floor) return;
-    // Told once: neither the answer nor a later attempt of the same request is judged again.
+    // Report only once: neither the answer nor a later attempt of the same request is checked again.
     this.begun.set(request, { key: begun.key, floor: 0 });
     report(this.violation(where, region, store, ['causality.earlier', key, ts, store, begun.floor as Ts]));
   }

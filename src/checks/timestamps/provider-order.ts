@@ -26,7 +26,7 @@ const NONE: Floor = { ts: -1, why: ['floor.handed-out', TS_ZERO] };
 
 class ProviderOrder extends CheckBase {
   private floors = new Map<ProcessId, Floor>();
-  /** By process: the end of the newest batch PD granted it. */
+  /** By process: the last timestamp of the newest batch that PD granted to that process. */
   private granted = new Map<ProcessId, Ts>();
 
   constructor() {
@@ -37,7 +37,7 @@ class ProviderOrder extends CheckBase {
     const { event, by } = record;
     switch (event.kind) {
       case 'process.started':
-        // What a former process handed out is not remembered by the store; Regions are judged by other checks.
+        // A restarted store does not remember which timestamps it issued before. Other checks cover the order within Regions.
         this.floors.delete(event.process);
         return;
       case 'tso.granted':

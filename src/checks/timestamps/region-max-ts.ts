@@ -28,13 +28,16 @@ class RegionMaxTs extends CheckBase {
   /** By key: largest timestamp that took effect. */
   private newest = new NumberChunks();
   private known = 0;
-  /** By Region and store: the range as that store has it. */
+  /** By Region and store: the Region's key range as that store knows it. */
   private ranges = new Map<string, KeyRange>();
-  /** By Region: the newest range on any store, or null once it is merged away. A replica that lags can write nothing outside it. */
+  /** By Region: its newest key range on any store, or null once it is merged away. A lagging replica can write nothing outside that range. */
   private current = new Map<RegionId, (KeyRange & { readonly version: number }) | null>();
-  /** By Region: its leader with the highest term. An earlier one that does not know yet can commit no write. */
+  /** By Region: the leader with the highest term. An earlier leader that has not stepped down yet cannot commit a write. */
   private leaders = new Map<RegionId, { readonly store: StoreId; readonly term: number }>();
-  /** The comparison waits until the queue item is over: until then it is not known what took effect before it. */
+  /**
+   * The `ts.led` record of a new leader, which is checked when its queue item is over: only then is it known which writes took effect
+   * before it.
+   */
   private waiting: TraceRecord | null = null;
 
   constructor({ keys, writes }: Basis) {
@@ -57,7 +60,7 @@ class RegionMaxTs extends CheckBase {
       this.writes.observe(record, (write) => this.onEffective(write));
     }
     const { event } = record;
-    // Only upstream's writes are kept here, and the second cluster has other timestamps for the same keys.
+    // Only upstream's writes are tracked here: the downstream cluster has other timestamps for the same keys.
     if (event.kind === 'region.updated' && event.cluster === 'upstream') {
       const { region, startKey, endKey, version } = event;
       this.ranges.set(at(region, event.store), { startKey, endKey });
@@ -93,7 +96,10 @@ class RegionMaxTs extends CheckBase {
     if (write.ts > this.newest.get(id)) this.newest.set(id, write.ts);
   }
 
-  /** Looks at every key: there are few elections, and only generation `hlc` traces them so. */
+  /**
+   * Compares a new leader's clock with the newest write in its Region. Scanning all keys is affordable: elections are rare, and only
+   * generation `hlc` traces `ts.led`.
+   */
   private onLed(event: EventOf<'ts.led'>, record: TraceRecord, report: Report): void {
     const own = this.ranges.get(at(event.region, event.store));
     const current = this.current.get(event.region) ?? null;

@@ -28,11 +28,11 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** A store's standing in a Region. Frozen. */
+/** A store's role and term in a Region. Immutable. */
 interface Standing {
   readonly leads: boolean;
   readonly term: number;
-  /** Its timestamps are synced for this term. */
+  /** True if the store has synced its timestamps for this term. */
   readonly synced: boolean;
 }
 
@@ -44,16 +44,16 @@ interface Stamp {
   readonly term: number;
 }
 
-/** Attempts of one request that may be under way at once; more would mean that a client never waits. */
+/** How many attempts of one request are tracked at once. More in flight would mean that a client never waits. */
 const ATTEMPTS_KEPT = 16;
 
 const NOBODY: Standing = { leads: false, term: 0, synced: false };
 
 class StampedUnderLeadership extends CheckBase {
   private readonly standings: ByPeer<Standing>;
-  /** By request: the stamps of its attempts that have not entered a log. */
+  /** By request: the timestamps of its attempts that have not entered a log, each with the store's role at that time. */
   private stamps = new InFlight<number, readonly Stamp[]>();
-  /** Where the record in work is one pair of a batch that was judged already. */
+  /** The proposal that was checked last, so that the other keys of the same batch are skipped. */
   private judged: EventOf<'raw.proposed'> | null = null;
 
   constructor({ rows }: Basis) {
@@ -83,7 +83,7 @@ class StampedUnderLeadership extends CheckBase {
         return;
       case 'raw.stamped':
       case 'raw.locked': {
-        // A write with a lock took its first timestamp for that.
+        // A write with a memory lock took its first timestamp for that lock, so it is recorded at `raw.locked`.
         if (event.kind === 'raw.stamped' && event.lockFree !== true) return;
         const { leads, synced, term } = this.standing(event.region, event.store);
         const stamp: Stamp = { store: event.store, ts: event.ts, leads, synced, term };
@@ -113,7 +113,8 @@ class StampedUnderLeadership extends CheckBase {
     const { judged } = this;
     if (judged?.request === event.request && judged.store === event.store && judged.ts === event.ts) return;
     const stamps = this.stamps.get(event.request) ?? [];
-    // The guard's timestamp is at or just below that of the data; another attempt's lies outside.
+    // Find this attempt's stamp: its memory lock's timestamp is at or just below the data's, and another attempt's is further away or
+    // above.
     let found: Stamp | null = null;
     for (const stamp of stamps)
       if (stamp.store === event.store && stamp.ts <= event.ts && (found === null || stamp.ts > found.ts))
@@ -133,7 +134,7 @@ class StampedUnderLeadership extends CheckBase {
   }
 }
 
-/** What was wrong when the write was stamped; null when nothing was. */
+/** Returns what was wrong with the store's leadership when the write got its timestamp; null if nothing was. */
 function fault(
   stamp: Stamp,
   { region, key, ts, store, term }: EventOf<'raw.proposed'>,

@@ -8,7 +8,7 @@ import { tsoMonotonic } from './tso-monotonic.ts';
 import { tsoSingleIssuer } from './tso-single-issuer.ts';
 import { tsoWindow } from './tso-window.ts';
 
-/** The first timestamp of a millisecond. */
+/** Returns the first TSO timestamp of a millisecond. */
 const ms = (value: number): number => value * LOGICAL_PER_TICK;
 
 describe('TSO never goes back', () => {

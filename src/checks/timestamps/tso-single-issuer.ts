@@ -12,7 +12,7 @@ const INFO = {
   kinds: ['pd.elected', 'tso.granted'],
 } as const satisfies CheckInfo;
 
-/** A member's time as leader. */
+/** One term of a PD member as leader, identified by the etcd revision of its election. */
 interface Reign {
   readonly revision: number;
   readonly pd: ProcessId;
@@ -21,9 +21,9 @@ interface Reign {
 const NOBODY: Reign = { revision: -1, pd: '' };
 
 class TsoSingleIssuer extends CheckBase {
-  /** By member: the revision of its newest election. */
+  /** By PD member: the etcd revision of its newest election. */
   private elected = new Map<ProcessId, number>();
-  /** By cluster: the newest reign that has granted. */
+  /** By cluster: the newest PD leader that has granted a timestamp. */
   private newest = new Map<ClusterName, Reign>();
 
   constructor() {
@@ -45,7 +45,7 @@ class TsoSingleIssuer extends CheckBase {
   }
 
   private onGranted(event: EventOf<'tso.granted'>, record: TraceRecord, report: Report): void {
-    // A PD of one member is never elected: all its grants belong to one reign.
+    // A single-member PD holds no election, so all its grants count as one leader's term.
     const revision = this.elected.get(event.pd) ?? 0;
     const newest = this.newest.get(event.cluster) ?? NOBODY;
     this.evaluations++;

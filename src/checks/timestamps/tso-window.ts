@@ -14,7 +14,7 @@ const INFO = {
   kinds: ['tso.window-saved', 'tso.granted'],
 } as const satisfies CheckInfo;
 
-/** A bound as it was saved. */
+/** An upper bound of the TSO window, as a PD member saved it in etcd. */
 interface Bound {
   readonly revision: number;
   readonly savedMs: number;
@@ -22,7 +22,7 @@ interface Bound {
 }
 
 class TsoWindow extends CheckBase {
-  /** By cluster, ascending by revision; only bounds whose neighbours may still be told late are kept. */
+  /** The newest saved bounds of each cluster, ascending by revision. Only those next to which a save may still be traced late are kept. */
   private bounds = new Map<ClusterName, readonly Bound[]>();
 
   constructor() {
@@ -42,7 +42,10 @@ class TsoWindow extends CheckBase {
     return copy;
   }
 
-  /** A member may hear of its save after another member's later one, so revisions are compared, not moments. */
+  /**
+   * Checks that the saved bound never decreases. A member may learn of its save after another member's later one, so saves are ordered by
+   * revision, not by time.
+   */
   private onSaved(event: EventOf<'tso.window-saved'>, record: TraceRecord, report: Report): void {
     const bounds = this.bounds.get(event.cluster) ?? [];
     const mine: Bound = { revision: event.revision, savedMs: event.savedMs, pd: event.pd };
@@ -72,7 +75,7 @@ class TsoWindow extends CheckBase {
   }
 }
 
-/** A save is told within a few others. */
+/** How many saved bounds are kept per cluster. A save is traced at most a few saves late. */
 const KEPT = 16;
 
 export const tsoWindow: CheckSpec = { ...INFO, create: () => new TsoWindow() };

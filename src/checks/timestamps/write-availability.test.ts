@@ -6,7 +6,7 @@ import { Basis } from '../basis/basis.ts';
 import { CONFIG } from '../../systems/testing/capture-cluster.ts';
 
 class Trace extends TraceBuilder {
-  /** Milliseconds in which nothing happens that matters. */
+  /** Lets `ms` milliseconds pass, with one irrelevant record in each. */
   nothingFor(ms: number): this {
     for (let i = 0; i < ms; i++) this.add({ kind: 'cdc.unsubscribed', store: 9, region: 9, requestId: 9 });
     return this;

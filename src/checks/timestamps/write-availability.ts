@@ -27,13 +27,20 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** Less than what stores cache ahead: 300 ms where clocks run fast, 3 s as shipped. A run with a smaller cache is not judged. */
+/**
+ * How much of a PD outage is checked. Less than what stores cache ahead: 300 ms with fast timers, 3 s in production. A run with a smaller
+ * cache is not checked.
+ */
 const BOUND_US = 250 * US_PER_MS;
-/** PD may go just before a renewal, when a third of the cache is used, and the load varies. */
+/**
+ * A store passes if its timestamp cache lasts this long into the outage. PD may stop just before a renewal, when a third of the cache is
+ * used, and the load varies.
+ */
 const ENOUGH_US = 150 * US_PER_MS;
 
 /**
- * Liveness, and therefore modest: it speaks only while a PD process is down or paused and everything else runs.
+ * Checks that writes continue through a short PD outage. As a liveness check it is cautious: it reports only while a PD process is down or
+ * paused and everything else runs.
  *
  *     calm ──PD stops──▶ outage, judged for the bound ──PD is back──▶ calm
  *       └──── a fault, or another process stops ────▶ silent ──all is well again──▶ calm
@@ -42,11 +49,11 @@ class WriteAvailability extends CheckBase {
   private pdStopped = new Map<ProcessId, SimTime>();
   private othersStopped = new Set<ProcessId>();
   private faults = 0;
-  /** When anything but PD was last wrong. */
+  /** When a fault last ended, or a process other than PD last came back. */
   private disturbedAt: SimTime = 0;
-  /** Last write stamped, by store. */
+  /** By store: when it last gave a write a timestamp. */
   private stampedAt = new Map<StoreId, SimTime>();
-  /** Last time a store came to lead a Region or discarded its cache, which costs what was cached. */
+  /** By store: when it last became a Region's leader or flushed its timestamp cache. Both discard the cached timestamps. */
   private emptiedAt = new Map<StoreId, SimTime>();
 
   constructor(private readonly isPromised: boolean) {
@@ -107,12 +114,15 @@ class WriteAvailability extends CheckBase {
     return copy;
   }
 
-  /** When the outage began in which this store must go on; null when there is none, or something excuses the store. */
+  /**
+   * Returns the start of the PD outage during which this store must keep taking writes. Null if there is none, or if something excuses the
+   * store.
+   */
   private outageOf(store: StoreId, at: SimTime): SimTime | null {
     if (!this.isPromised || this.faults > 0 || this.othersStopped.size > 0) return null;
     for (const since of this.pdStopped.values()) {
       if (at - since > BOUND_US) continue;
-      // A cache is full again after a few renewals.
+      // The store must have been undisturbed before the outage: a timestamp cache is full again only after a few renewals.
       const quiet = Math.max(this.disturbedAt, this.emptiedAt.get(store) ?? 0) + BOUND_US <= since;
       const stampedAt = this.stampedAt.get(store) ?? -Infinity;
       if (quiet && stampedAt + BOUND_US >= since && stampedAt < since + ENOUGH_US) return since;

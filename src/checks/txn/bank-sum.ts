@@ -17,16 +17,16 @@ const INFO = {
   kinds: ['txn.read'],
 } as const satisfies CheckInfo;
 
-/** What somebody got who added all accounts up. */
+/** The total that one reader got by adding up all balances. */
 interface Sum {
   readonly sum: number;
   readonly client: ProcessId;
   readonly startTs: Ts;
 }
 
-/** Compares the sums that readers of the same records got. */
+/** Checks that all readers of the same accounts get the same total balance. */
 class BankSum extends CheckBase {
-  /** The first sum of so many accounts from one on, and who got it. */
+  /** The first total that was read for each set of accounts, keyed by the number of accounts and the smallest key. */
   private first = new Map<string, Sum>();
   private most = 0;
 
@@ -48,7 +48,7 @@ class BankSum extends CheckBase {
 
   private onRead(event: EventOf<'txn.read'>, record: TraceRecord, report: Report): void {
     if ((parseRecordKey(event.keys[0] ?? '')?.table ?? ACCOUNTS.id) !== ACCOUNTS.id) return;
-    // Only who reads everything there is can tell; a transfer reads two.
+    // Only a read of all accounts shows the total; a transfer reads just two.
     if (event.keys.length < this.most) return;
     this.most = event.keys.length;
     const balances = event.values.map(balanceOf);

@@ -31,7 +31,7 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** A transaction has asked for the same key of the same holder from `since` to `until`. Frozen. */
+/** A transaction's wait for one key of one lock holder, seen from `since` to `until`. Immutable. */
 interface Wait {
   readonly key: string;
   readonly holderTs: Ts;
@@ -40,21 +40,27 @@ interface Wait {
   readonly until: SimTime;
 }
 
-/** After a fault, the detector's Region or PD may need an election, and that a second round. */
+/**
+ * How many election timeouts after a fault deadlocks are not checked. The detector's Region or PD may need an election, and that may need a
+ * second round.
+ */
 const RECOVERY_ELECTIONS = 4;
 
-/** Read-only transactions have no last record, so the oldest entries make room. */
+/**
+ * The most transactions tracked; beyond it the oldest is dropped. A limit is needed because the end of a read-only transaction is not
+ * traced.
+ */
 const TRACKED_MAX = 1_024;
 
 class DeadlockEnds extends CheckBase {
   /** The start ts of optimistic transactions, by request. */
   private optimistic = new Map<number, Ts>();
   private waitsOf = new Map<Ts, readonly Wait[]>();
-  /** The faults that hold, and the processes that are stopped. */
+  /** The active faults and the stopped processes. */
   private troubles: readonly string[] = [];
   private recoveredAt: SimTime = 0;
 
-  /** `boundUs` is Infinity where a round trip to the detector may outlast a wait at the store. */
+  /** `boundUs` is the longest that a deadlock may last. It is Infinity if a round trip to the detector may outlast a lock wait at the store. */
   constructor(
     private readonly boundUs: number,
     private readonly electionUs: number,
@@ -89,7 +95,7 @@ class DeadlockEnds extends CheckBase {
       case 'raft.role-changed':
         this.waitsOf.clear();
         return;
-      // A new connection opens only a while after its link is back.
+      // A lost or delayed message counts as a fault too: a new connection opens only a while after its link is back.
       case 'net.waiting':
       case 'net.dropped':
         this.onTrouble('', false, at);
@@ -115,7 +121,7 @@ class DeadlockEnds extends CheckBase {
   }
 
   private onTrouble(id: string, holds: boolean, at: SimTime): void {
-    // Processes also start with the run.
+    // The processes that start at time 0 are not recovering from anything.
     if (at > 0) this.recoveredAt = at + RECOVERY_ELECTIONS * this.electionUs;
     this.troubles = [...this.troubles.filter((each) => each !== id), ...(holds ? [id] : [])];
     this.waitsOf.clear();
@@ -143,7 +149,10 @@ class DeadlockEnds extends CheckBase {
     report(this.violation(record, 0, 0, says));
   }
 
-  /** Waits that lead from the last of `path` back to `first`, and have all stood together for too long. */
+  /**
+   * Extends `path` to a cycle of waits back to the transaction `first`, if all those waits have overlapped for too long. Otherwise returns
+   * null.
+   */
   private cycleFrom(path: readonly Wait[], first: Ts): readonly Wait[] | null {
     const last = path.at(-1);
     if (last === undefined || overlapOf(path) <= this.boundUs) return null;

@@ -3,5 +3,5 @@ import { deadlockEnds } from './deadlock-ends.ts';
 import { lockExclusive } from './lock-exclusive.ts';
 import { oldValue } from './old-value.ts';
 
-/** The checks that only a run with a workload of transactions pays for. */
+/** The checks that are added only to runs with a workload of transactions. */
 export const TXN_CHECKS: readonly CheckSpec[] = [lockExclusive, deadlockEnds, oldValue];

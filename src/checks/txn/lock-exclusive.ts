@@ -34,29 +34,29 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** A pessimistic lock, until somebody begins to remove or replace it. Frozen. */
+/** A pessimistic lock, tracked until a command begins to remove or replace it. Immutable. */
 interface Held {
   readonly startTs: Ts;
-  /** Who must know of it now. */
+  /** The store that must currently know of the lock. */
   readonly store: StoreId;
   readonly region: RegionId;
   readonly kept: 'memory' | 'proposed' | 'committed';
-  /** The store that its leader has told to take over; 0 for none. */
+  /** The store to which the lock's leader is transferring leadership; 0 for none. */
   readonly heir: StoreId;
 }
 
 interface Known extends KeyRange {
   readonly version: number;
-  /** The store that was elected last; 0 before the first election. */
+  /** The store that was last elected leader of the Region; 0 before the first election. */
   readonly leader: StoreId;
 }
 
 type Claim = EventOf<'txn.locked' | 'txn.prewrite-proposed' | 'txn.commit-proposed'>;
 
 class LockExclusive extends CheckBase {
-  /** By user key. Both clusters have the same keys, and only the upstream one is judged. */
+  /** The held pessimistic locks, by user key. Both clusters have the same keys, and only the upstream one is checked. */
   private held = new Map<string, Held>();
-  /** The newest leader of each key. What a deposed one grants or proposes is no claim. */
+  /** The store of the newest leader for each key. Locks and writes by a deposed leader are ignored. */
   private leaders = new RangeMap<StoreId>();
   private readonly regions: ByRegion<Known>;
 
@@ -178,7 +178,7 @@ class LockExclusive extends CheckBase {
     this.leaders.raise(known.startKey, known.endKey, store, () => true);
     for (const [key, lock] of this.held) {
       if (!this.isIn(key, region)) continue;
-      // The first leader of a Region from a split inherits the memory of its own store.
+      // The first leader of a Region created by a split inherits the in-memory locks of its own store.
       const isKept = lock.kept === 'committed' || store === (known.leader === 0 ? lock.store : lock.heir);
       if (isKept) this.held.set(key, { ...lock, store, region, heir: 0 });
       else this.held.delete(key);

@@ -25,26 +25,29 @@ interface Version {
   readonly value: string | null;
 }
 
-/** A row as a store has sent it. */
+/** A row change as a store sent it to a capture, with its old value. */
 type Sent = Pick<EventOf<'cdc.sent-txn'>, 'store' | 'region' | 'key' | 'oldValue'>;
 
 interface Key {
-  /** The newest ones, ascending. */
+  /** The key's newest committed versions, oldest first. */
   readonly versions: readonly Version[];
-  /** The rows of its prewritten lock, which are judged when that commits. */
+  /** The rows sent for the key's prewrite lock. Their old values are checked when that lock commits. */
   readonly prewritten: readonly (Sent & { readonly startTs: Ts })[];
 }
 
-/** A scan may send older versions than these, and they are not judged. */
+/** How many versions of a key are kept. A scan may send older ones, which are not checked. */
 const VERSIONS_MAX = 8;
 const NEW_KEY: Key = { versions: [], prewritten: [] };
 
-/** Judges the upstream cluster. It leaves out a key's first version, which a restore may have come before. */
+/** Checks the old values of captured rows in the upstream cluster. Skips a key's first version, because a restore may have preceded it. */
 class OldValue extends CheckBase {
   private keys = new Map<string, Key>();
-  /** Those in which a transaction has done anything upstream. Only grows, and copies share it until then. */
+  /** The upstream Regions in which a transaction has done anything. The set is replaced when it grows, so clones can share it. */
   private regions: ReadonlySet<RegionId> = new Set();
-  /** The version before one at or below this ts may be collected. `gc-safe-point` judges whether a capture needed it. */
+  /**
+   * The highest safe point up to which GC has run. The predecessor of a version at or below it may be gone; `gc-safe-point` checks whether
+   * a capture needed it.
+   */
   private collectedTo = 0;
 
   constructor(private readonly steps: EffectiveTxns) {
@@ -96,7 +99,7 @@ class OldValue extends CheckBase {
       this.judge(sent, (each) => each.startTs === sent.startTs, applied, report);
   }
 
-  /** False if the row's own version is not known. */
+  /** Checks the old value of a sent row. Returns false if the row's own version is not known. */
   private judge(
     sent: Sent,
     isOwn: (version: Version) => boolean,

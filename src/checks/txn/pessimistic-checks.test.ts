@@ -65,7 +65,7 @@ describe('lock-exclusive', () => {
 });
 
 describe('deadlock-ends', () => {
-  /** Transactions 10 and 20 ask again every second. */
+  /** Builds a trace in which transactions 10 and 20 wait for the locks of `holders`, and ask again every second. */
   function waiting(rounds: number, holders: readonly [number, number], trace = started()) {
     for (let round = 0; round < rounds; round++) {
       [10, 20].forEach((startTs, i) => {

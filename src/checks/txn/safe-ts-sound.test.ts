@@ -3,14 +3,14 @@ import type { Ts } from '../../model/ts.ts';
 import { safeTsSound } from './safe-ts-sound.ts';
 import { judge, TraceBuilder } from '../testing.ts';
 
-/** Region 1 has all keys, on stores 1 and 2. */
+/** Builds traces in which Region 1 covers all keys, with replicas on stores 1 and 2. */
 class Replicas extends TraceBuilder {
   constructor() {
     super();
     for (const store of [1, 2]) this.region(1, store, 'bootstrap', ['', ''], 1);
   }
 
-  /** Only store 1 applies it. */
+  /** Adds a commit that only store 1 applies. */
   commit(ts: number, region = 1, version = 1): this {
     const entry = { store: 1, cluster: 'upstream', region, index: 6, term: 1, version, request: 1 } as const;
     const write = { key: 't1_r0', value: 'v', startTs: 1 as Ts, ts: ts as Ts, sourceTs: 0 as Ts };

@@ -29,7 +29,7 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** How far a replica is. */
+/** A replica's key range, epoch version and applied index. */
 interface Replica extends KeyRange {
   readonly region: RegionId;
   readonly store: StoreId;
@@ -44,14 +44,14 @@ interface Claim extends Replica {
 
 type Commit = Pick<EventOf<'txn.commit-proposed'>, 'key' | 'ts' | 'region' | 'version' | 'index'>;
 
-/** Commits kept of each key. A safe ts below all of them is not compared with that key. */
+/** How many commits of each key are kept. A safe ts below all of them is not compared with that key. */
 const COMMITS_MAX = 256;
 
 class SafeTsSound extends CheckBase {
-  /** These two by store and Region. */
+  /** The state of each replica, by store and Region. `claims` has the same keys. */
   private replicas = new Map<string, Replica>();
   private claims = new Map<string, Claim>();
-  /** By encoded key, in the order in which they took effect. */
+  /** The recent commits of each encoded key, in the order in which they took effect. */
   private commits = new Map<string, readonly Commit[]>();
 
   constructor(private readonly steps: EffectiveTxns) {
@@ -96,7 +96,7 @@ class SafeTsSound extends CheckBase {
     return copy;
   }
 
-  /** A snapshot is traced before the range that it brings. */
+  /** Sets a replica's applied index. The replica may not be known yet, because a snapshot is traced before the range that it brings. */
   private setApplied({ region, store }: Pick<Replica, 'region' | 'store'>, applied: number): void {
     const name = nameOf({ region, store });
     const known = this.replicas.get(name) ?? { region, store, startKey: '', endKey: '', version: 0 };

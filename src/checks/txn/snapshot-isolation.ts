@@ -25,39 +25,45 @@ const INFO = {
 
 interface Version {
   readonly startTs: Ts;
-  /** What its transaction had seen of the key: its for-update ts, or else its start ts. */
+  /** The timestamp at which the version's transaction read the key: its for-update ts, or else its start ts. */
   readonly seenTs: Ts;
   readonly ts: Ts;
   readonly value: string | null;
 }
 
-/** Versions kept per key, and with readers all that they can still ask for. A read older than all of them is not judged. */
+/**
+ * How many versions are kept per key; in a run with readers, also all that those can still ask for. A read older than all kept versions is
+ * not checked.
+ */
 const VERSIONS_MAX = 64;
-/** A read may wait this long before it is given up. That also covers a `setReads` with a somewhat greater staleness. */
+/** How long a read may wait before it is given up. This margin also covers a `setReads` with a somewhat greater staleness. */
 const READ_LASTS_US = 20 * US_PER_S;
 
 interface Key {
-  /** Ascending by commit ts. */
+  /** The key's kept versions, ascending by commit ts. */
   readonly versions: readonly Version[];
-  /** Some older version was forgotten. */
+  /** True if older versions of the key were dropped from `versions`. */
   readonly cut: boolean;
-  /** Largest start ts of a reader that has read the key, and who it was. */
+  /** The largest timestamp at which the key was read. `reader` is the client that read it. */
   readonly readTs: Ts;
   readonly reader: string;
-  /** The last transactions that have locked it. */
+  /** The last transactions that took a pessimistic lock on the key. */
   readonly lockers: readonly { readonly startTs: Ts; readonly forUpdateTs: Ts }[];
 }
 
-/** One that is overtaken by more has lost its lock, and may then commit only if the key is unchanged since its start ts. */
+/**
+ * How many lockers are kept per key. A transaction that more have overtaken has lost its lock, and may then commit only if the key is
+ * unchanged since its start ts.
+ */
 const LOCKERS_MAX = 8;
 
 const NEW_KEY: Key = { versions: [], cut: false, readTs: 0 as Ts, reader: '', lockers: [] };
 
 class SnapshotIsolation extends CheckBase {
-  /** By cluster and key: after a recovery or a switchover clients read the second cluster. */
+  /** The history of each key, by cluster and key: after a recovery or a switchover, clients read the downstream cluster. */
   private keys = new Map<string, Key>();
 
-  /** Keys that readers got from before the oldest version that is kept. */
+  /** How many keys that readers got were not checked, because the read was older than every kept version. */
   private skipped = 0;
 
   constructor(
@@ -106,7 +112,7 @@ class SnapshotIsolation extends CheckBase {
     for (const other of known.versions) {
       if (other.startTs === startTs) continue;
       this.evaluations++;
-      // Each began before the other had committed, and both wrote the key: the later one has not seen the earlier.
+      // It is a lost update if both transactions wrote the key and each began before the other had committed.
       if (other.ts <= seenTs || ts <= other.seenTs) continue;
       const both = [startTs, ts, other.startTs, other.ts] as const;
       const says = ['snapshot-isolation.lost-update', key, ...both] as const;

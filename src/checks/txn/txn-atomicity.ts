@@ -31,32 +31,32 @@ const INFO = {
   ],
 } as const satisfies CheckInfo;
 
-/** One transaction as it is seen so far. Replaced, never changed. */
+/** What the trace has shown of one transaction so far. Replaced, never mutated. */
 interface Txn {
   readonly cluster: ClusterName;
   readonly startTs: Ts;
-  /** Locked at some time: by key, which is the primary of the lock. */
+  /** The keys that the transaction has prewritten at any time. `primary` is the primary key of those locks. */
   readonly keys: readonly string[];
   readonly primary: string;
   readonly committed: readonly string[];
   readonly rolledBack: readonly string[];
-  /** 0 while no key is committed. */
+  /** The transaction's commit ts; 0 until a key is committed or the client is told of the commit. */
   readonly commitTs: Ts;
-  /** The client that was told that it is committed. */
+  /** The client that was told that the transaction committed; null if none was. */
   readonly told: ProcessId | null;
-  /** The client that was told that it has no effect. */
+  /** The client that was told that the transaction failed; null if none was. */
   readonly refused: ProcessId | null;
 }
 
 class TxnAtomicity extends CheckBase {
-  /** Per cluster and start ts. */
+  /** The transactions, by cluster and start ts. */
   private txns = new Map<string, Txn>();
-  /** Start ts by cluster, commit ts and key: with async commit, transactions can share a commit ts. */
+  /** The start ts of each commit, by cluster, commit ts and key. The key is needed because async commits can share a commit ts. */
   private byCommit = new Map<string, Ts>();
-  /** A flashback rolls locks back whatever became of their primaries: it takes those back, too. */
+  /** True during a flashback, whose rollbacks are ignored: it rolls locks back even if their primaries committed, and undoes those too. */
   private inFlashback = false;
 
-  /** `cuts`: encoded keys at which a span begins or ends inside a table. */
+  /** `cuts` has the encoded keys at which a changefeed's span begins or ends inside a table. */
   constructor(
     private readonly steps: EffectiveTxns,
     private readonly owed: OwedTables,
@@ -85,7 +85,7 @@ class TxnAtomicity extends CheckBase {
     return copy;
   }
 
-  /** An operator can create a changefeed for a part of a table. A span is named `[start, end)`. */
+  /** Adds a span's bounds to `cuts`, because an operator can create a changefeed for a part of a table. A span is named `[start, end)`. */
   private onSpan(span: string): void {
     const bounds = span.slice(1, -1).split(', ').filter(isRecordKey).map(encodeRawKey);
     if (bounds.some((bound) => !this.cuts.includes(bound))) this.cuts = [...this.cuts, ...bounds];
@@ -97,7 +97,7 @@ class TxnAtomicity extends CheckBase {
     const before = this.txnOf(step.cluster, step.startTs);
     if (step.kind === 'txn.prewrite-proposed') {
       const keys = before.keys.includes(step.key) ? before.keys : [...before.keys, step.key];
-      // A lock that guards a read only has no commit that would show in the trace.
+      // Skip a lock that only guards a read: its commit does not show in the trace.
       if (step.op !== 'lock') this.set({ ...before, keys, primary: step.primary });
       return;
     }
@@ -114,7 +114,7 @@ class TxnAtomicity extends CheckBase {
   ): void {
     this.evaluations++;
     if (before.commitTs > 0 && before.commitTs !== step.ts) {
-      // With async commit the client is told before any key is committed.
+      // No key may be committed yet: with async commit the client is told the commit ts first.
       const [first] = before.committed;
       const says: ViolationStatement =
         first === undefined
@@ -135,19 +135,19 @@ class TxnAtomicity extends CheckBase {
     if (step.sourceTs > 0) this.judgeCarried(step, applied, report);
   }
 
-  /** Nothing of a transaction may be committed when another part of it is rolled back. */
+  /** Reports a transaction that has both a committed key and a rolled-back key. */
   private judge(txn: Txn, step: TxnStep, applied: Applied, report: Report): void {
     const done = txn.committed[0];
     const undone = txn.rolledBack[0];
     this.evaluations++;
     if (done === undefined || undone === undefined) return;
-    // Reported once, at the step that made it true.
+    // Report only once, at the step that broke atomicity.
     if (txn.committed.length > 1 && txn.rolledBack.length > 1) return;
     const says = ['txn-atomicity.half', txn.cluster, txn.startTs, done, txn.commitTs, undone] as const;
     report(this.violation(applied, step.region, step.store, says));
   }
 
-  /** A transaction downstream that carries one key of an upstream transaction locks all that are in the same span. */
+  /** Checks that a downstream transaction that copies one key of an upstream transaction also locks all its other keys in the same span. */
   private judgeCarried(step: EventOf<'txn.commit-proposed'>, applied: Applied, report: Report): void {
     const other = step.cluster === 'upstream' ? 'recovery' : 'upstream';
     const source = this.byCommit.get(`${nameOf(other, step.sourceTs)} ${step.key}`);
@@ -178,7 +178,7 @@ class TxnAtomicity extends CheckBase {
   }
 
   private onAborted({ client, startTs }: EventOf<'txn.aborted'>, record: TraceRecord, report: Report): void {
-    // A reader writes nothing, and its timestamp is not its own: a safe ts is often the start ts of a lock.
+    // Skip readers: a reader writes nothing, and its timestamp is not its own, since a safe ts is often the start ts of a lock.
     if (isReader(client)) return;
     const txn = this.txnOf(clusterOf(client), startTs);
     this.set({ ...txn, refused: client });
@@ -186,7 +186,10 @@ class TxnAtomicity extends CheckBase {
     report(this.violation(record, 0, 0, ['txn-atomicity.told-too-little', client, startTs, txn.commitTs]));
   }
 
-  /** Whoever was to be told has been told, and no lock is left but in a table that no changefeed reads. */
+  /**
+   * Checks at the end of a run that each acknowledged transaction has committed all its keys. By then every client has its answer, and
+   * locks remain only in tables that no changefeed reads.
+   */
   private onDrained(record: TraceRecord, report: Report): void {
     for (const txn of this.txns.values()) {
       if (txn.told === null) continue;

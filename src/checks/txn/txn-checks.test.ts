@@ -13,7 +13,7 @@ function started(): TraceBuilder {
     .region(1001, 101, 'bootstrap', ['', ''], 1, { cluster: 'recovery' });
 }
 
-/** A transaction that writes a and b. */
+/** Adds the prewrites of a transaction that writes two keys, `t1_r0` and `t1_r1`. */
 function both(trace: TraceBuilder): TraceBuilder {
   return trace.prewrite('t1_r0', 10, 't1_r0').prewrite('t1_r1', 10, 't1_r0');
 }

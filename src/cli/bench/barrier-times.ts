@@ -1,15 +1,18 @@
 import type { TraceRecord } from '../../model/trace.ts';
 
-/** Means over the commits of a view, µs. */
+/** The mean duration of each stage of a view's checkpoints, in µs. */
 export interface BarrierTerms {
-  /** From the barrier that ended the epoch until the last actor of the graph passed it; then until collected, durable, visible. */
+  /**
+   * The time from injecting the barrier that ends an epoch until the last actor has passed it. The next three run on until the epoch is
+   * collected, durable and visible.
+   */
   readonly pathUs: number;
   readonly uploadUs: number;
   readonly commitUs: number;
   readonly notifyUs: number;
 }
 
-/** Follows each checkpoint of one view from its barrier to the front end. */
+/** Times each checkpoint of one materialized view, from its barrier until the front end sees it. */
 export class BarrierTimes {
   private readonly injected = new Map<number, number>();
   private readonly passed = new Map<string, number>();
@@ -60,7 +63,7 @@ export class BarrierTimes {
     };
   }
 
-  /** Now minus the barrier of the epoch that a query sees, averaged over time from the first commit to the last. */
+  /** The mean age of the data that a query sees: the time since its epoch's barrier, averaged over time from the first commit to the last. */
   get meanAgeUs(): number {
     let area = 0;
     let span = 0;

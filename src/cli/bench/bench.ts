@@ -26,29 +26,29 @@ import type { BenchFigure, Parts } from '../parts.ts';
 import { median } from './stats.ts';
 import { grouped, table } from '../table.ts';
 
-/** The run that seeks are measured on lasts so long; fewer seconds are for a quick look. */
+/** The default and maximum length of the run on which `bench seek` measures, in simulated seconds. A shorter run gives a quick estimate. */
 const SEEK_BENCH_S = 600;
-/** Medians need three; more only take longer. */
+/** The least and default number of runs of a benchmark. A median needs three; more only take longer. */
 const RUNS_MIN = 3;
 const RUNS_MAX = 101;
 
 type Measure = (runs: number, io: Io, parts: Parts) => Promise<Result<readonly BenchFigure[]>>;
 
-/** The benchmarks that run when none is named. A new one is a line here and in `ABOUT`. */
+/** The benchmarks that run when none is named. Add a new one here and in `ABOUT`. */
 const BENCHES: Readonly<Record<string, Measure>> = {
   'first-light': (runs, io, parts) => scenarioBench('first-light', firstLightBench(), runs, io, parts),
   large: (runs, io, parts) => scenarioBench('large', largeBench(), runs, io, parts),
   writes: (runs, io, parts) => scenarioBench('writes', writesBench(), runs, io, parts),
   raft: raftBench,
 };
-/** The calibration is always measured; alone when it is named. */
+/** The name of the calibration loop, which is always measured. Naming it runs only that loop. */
 const CALIBRATION = 'calibration';
-/** What going back costs: takes minutes, so it runs only when named. */
+/** The name of the benchmark of seeking back in time. It takes minutes, so it runs only when named. */
 const SEEK = 'seek';
 
 type Study = (json: boolean, io: Io, parts: Parts, runs: number) => Promise<Result<number>>;
 
-/** Each prints a table of its own, mostly in simulated time. They run only when named. */
+/** The benchmarks that print a table of their own, mostly in simulated time. They run only when named. */
 const STUDIES: Readonly<Record<string, Study>> = {
   overhead: (json, io, parts, runs) => benchOverhead(runs, json, io, parts),
   failover: benchFailover,
@@ -64,13 +64,13 @@ const STUDIES: Readonly<Record<string, Study>> = {
   transactions: benchTransactions,
 };
 
-/** Reading a large cluster: it reports the memory of the whole process, so it runs only when named. */
+/** The name of the benchmark of importing a large cluster. It reports the memory of the whole process, so it runs only when named. */
 const INSPECT = 'inspect';
 const PLANS = 'plans';
-/** Which rules a hunt finds: it takes rules and flags of its own, and runs only when named. */
+/** The name of the benchmark of which switched-off rules a hunt finds. It takes rules and flags of its own, and runs only when named. */
 const HUNT = 'hunt';
 
-/** Every benchmark that can be named. */
+/** The help text of every benchmark, by name. */
 const ABOUT: Readonly<Record<string, HelpText>> = {
   [CALIBRATION]: 'A fixed loop of integer work, by which machines can be compared.',
   'first-light': "The engine's speed on the story first-light.",
@@ -173,7 +173,7 @@ async function benchCommand(args: Args, io: Io, parts: Parts): Promise<Result<nu
   return ok(0);
 }
 
-/** How much is measured: `--runs` and `--seconds`. */
+/** Parses `--runs` and `--seconds`, which set how much is measured. */
 function readSize(args: Args): Result<{ readonly runs: number; readonly seconds: number }> {
   const runsText = args.value('--runs') ?? String(RUNS_MIN);
   const runs = /^\d{1,3}$/.test(runsText) ? Number(runsText) : 0;
@@ -235,12 +235,12 @@ async function scenarioBench(
   ]);
 }
 
-/** Every write that a client got acknowledged is committed; the latency count is of writes alone. */
+/** Returns the number of committed writes: every acknowledged write is committed, and the write latency has one sample for each. */
 function committedWrites(report: Report): number {
   return report.latency.write?.count ?? 0;
 }
 
-/** The same run several times; a different fingerprint would make the figures meaningless, so it is an error. */
+/** Runs a scenario several times and returns the reports. Fails if their fingerprints differ, which would make the timings meaningless. */
 async function repeat(
   scenario: ScenarioDoc,
   runs: number,
@@ -263,7 +263,7 @@ async function repeat(
 
 const CALIBRATION_STEPS = 50_000_000;
 
-/** Million steps of a fixed xorshift loop per second. */
+/** Measures this machine's speed: million steps of a fixed xorshift loop per second. */
 function calibrate(now: () => number): number {
   const startedMs = now();
   let x = 0x2545f491;
@@ -272,7 +272,7 @@ function calibrate(now: () => number): number {
     x ^= x >>> 17;
     x ^= x << 5;
   }
-  // The sum keeps the loop from being optimised away; x is never 0.
+  // Using `x` in the result keeps the loop from being optimised away; `x` is never 0.
   const steps = CALIBRATION_STEPS + (x === 0 ? 1 : 0);
   return steps / 1_000 / Math.max(1, now() - startedMs);
 }

@@ -1,13 +1,16 @@
 /**
- * Actions whose cost is known by construction (model-labelled). A `reroll` is a placebo: it changes only the random draws. One that
- * costs `delivery` leaves writes alone; of one that costs `writes`, nothing is claimed about delivery.
+ * What a test action costs, which is known by construction (model-labelled). A `reroll` is a placebo: it changes only the random draws. An
+ * action that costs `delivery` leaves writes alone; for one that costs `writes`, nothing is claimed about delivery.
  */
 export type Cost = 'nothing' | 'delivery' | 'writes';
 
-/** By cost and story, as for `--do`. */
+/** Test actions by cost and story, written as for `--do`. */
 export type BlameCases = Readonly<Record<Cost, Readonly<Record<string, readonly string[]>>>>;
 
-/** Judged as the page judges a click: until the run has settled, for 8 s at most. Calm, during elections, and under lock conflicts. */
+/**
+ * Test actions that are judged as the page judges a click: until the run has settled, for 8 s at most. They fall in calm periods, in
+ * elections, and in lock conflicts.
+ */
 export const CLICKS: BlameCases = {
   nothing: {
     'first-light': [
@@ -136,7 +139,7 @@ export const CLICKS: BlameCases = {
   },
 };
 
-/** Judged as `compare` judges two variants, by the length of the window in seconds. */
+/** Test actions that are judged as `compare` judges two variants, grouped by the length of the compared window in seconds. */
 export const WINDOWS: readonly (readonly [seconds: number, cases: BlameCases])[] = [
   [
     20,

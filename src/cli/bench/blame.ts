@@ -23,7 +23,7 @@ interface BlameCase {
   readonly story: string;
   readonly do: string;
   readonly costs: Cost;
-  /** Null for a click. */
+  /** The length of the compared window in seconds; null for a case that is judged as a click. */
   readonly windowS: number | null;
 }
 

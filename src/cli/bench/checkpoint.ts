@@ -11,12 +11,15 @@ import type { Io } from '../io.ts';
 import type { Parts } from '../parts.ts';
 import { table } from '../table.ts';
 
-/** What each scope costs and saves, in simulated time. A cluster of each scope reads the same changefeed. */
+/**
+ * `bench checkpoint`: what each checkpoint scope costs and saves, in simulated time. One streaming cluster per scope reads the same
+ * changefeed.
+ */
 
 type Engines = Pick<Parts, 'createEngine'>;
 
 const { accounts, rich, levels, ledger, auditAccounts } = VIEWS;
-/** A row of `levels`: it cannot keep up with the first, and is busy for a part of each second with the second. */
+/** The time that the view `levels` needs per row when it cannot keep up. With `BUSY_US` it is busy for only a part of each second. */
 const OVERLOADED_US = 150 * US_PER_MS;
 const BUSY_US = 15 * US_PER_MS;
 const COMPARED_US = 30 * US_PER_S;
@@ -49,7 +52,10 @@ function run(
   return { times, reports: built.value.report().streaming ?? [] };
 }
 
-/** Ages and log beside an overloaded view; in a second run its actor fails. */
+/**
+ * Measures, for each scope, the age of the views and the log kept while one view is overloaded. A second run measures the restart after
+ * that view's actor fails.
+ */
 export function compareScopes(parts: Engines) {
   const failed = run(parts, OVERLOADED_US, FAILS_AT_US + US_PER_S, {}, [
     { at: FAILS_AT_US, do: 'failActor', view: levels.name },
@@ -74,7 +80,10 @@ export function compareScopes(parts: Engines) {
   });
 }
 
-/** The terms of a run with a checkpoint a second predict the mean age in runs with other rhythms. */
+/**
+ * Predicts a view's mean age at other barrier intervals and checkpoint frequencies from the stage times of a run with one checkpoint a
+ * second, and measures it too.
+ */
 export function predictAges(parts: Engines, seconds = PREDICTED_S) {
   const base = run(parts, BUSY_US, seconds * US_PER_S).times;
   return RHYTHMS.flatMap((rhythm) => {

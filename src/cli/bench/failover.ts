@@ -8,7 +8,7 @@ import { table } from '../table.ts';
 
 const SEEDS = 200;
 
-/** What the loss of a zone costs, in simulated time. */
+/** `bench failover`: measures what the loss of a zone costs, in simulated time. */
 export async function benchFailover(json: boolean, io: Io): Promise<Result<number>> {
   const rows = Object.entries({ production: DEFAULT_CONFIG, fast: WATCHABLE_CONFIG }).map(
     ([clocks, config]) => {

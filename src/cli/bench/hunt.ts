@@ -15,7 +15,7 @@ import { readJobs } from '../seeds.ts';
 import { median } from './stats.ts';
 import { grouped } from '../table.ts';
 
-/** The rules that hold unless switched off, and that a check guards. */
+/** The ids of the rules that are on by default and that a check guards. */
 const GUARDED = RULES.filter(({ initially, guards }) => initially === 'on' && guards.length > 0).map(
   ({ id }) => id,
 );
@@ -23,11 +23,11 @@ const GUARDED = RULES.filter(({ initially, guards }) => initially === 'on' && gu
 interface Row {
   readonly rule: string;
   readonly runs: number;
-  /** Until it was found, or the budget was used up. */
+  /** The simulated events spent until a violation was found, or the budget was used up. */
   readonly events: number;
   readonly found: {
     readonly check: string;
-    /** The check is one of those that the rule names. */
+    /** True if the violated check is one of those that guard the rule. */
     readonly guard: boolean;
     readonly base: string;
     readonly steps: number;
@@ -38,7 +38,10 @@ interface Row {
 
 const RULE_WIDTH = Math.max(...GUARDED.map((id) => id.length));
 
-/** Hunts with each rule off in turn. A row is printed as soon as it is known, since the whole takes about an hour of CPU. */
+/**
+ * `bench hunt`: runs a hunt with each rule switched off in turn. A row is printed as soon as it is known, since all together take about an
+ * hour of CPU.
+ */
 export async function benchHunt(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const chosen = [...new Set(args.positional.slice(1))];
   const unknown = chosen.find((id) => !GUARDED.includes(id));

@@ -13,7 +13,7 @@ import type { Io } from '../io.ts';
 import type { BenchFigure, Parts } from '../parts.ts';
 import { median } from './stats.ts';
 
-/** From the text of a large cluster to its facts, and to the end of its first simulated second. */
+/** `bench inspect`: times the import of a large cluster, from its text to its findings, and to the end of its first simulated second. */
 export function benchInspect(runs: number, io: Io, parts: Parts): readonly BenchFigure[] {
   const measure = (regions: number, use: (imported: ImportedCluster) => unknown): number => {
     const sketch = randomSketch(regions, 1);

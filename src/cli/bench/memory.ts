@@ -12,9 +12,9 @@ import { heapBytesOf } from '../memory.ts';
 import { table } from '../table.ts';
 
 const SEEDS = 70;
-/** Small, so that a search is quick: what a run holds grows evenly. */
+/** The memory budget of each searched run, in bytes. It is small so that the search is quick; a run's memory grows evenly. */
 export const SEARCH_BUDGET = 40_000_000;
-/** A run that holds less than its budget after so much work is none of the worst. */
+/** The most queue items that each searched run executes. A run that is still below its memory budget by then is not among the worst. */
 const ITEMS_MAX = 60_000;
 
 const SINKS = [
@@ -23,7 +23,7 @@ const SINKS = [
   'mysql://root@mysql:3306/',
 ];
 
-/** A document whose sizes are each small or at their limit, with trouble that lets things pile up. */
+/** Returns a random scenario whose sizes are each small or at their limit, often with a fault that makes data pile up. */
 export function extremeScenario(seed: number): ScenarioDoc {
   const rng = Rng.fromSeed(seed);
   const any = <T>(...choices: T[]): T => choices[rng.below(choices.length)] as T;
@@ -80,7 +80,7 @@ export function extremeScenario(seed: number): ScenarioDoc {
   return must(scenario.ok ? scenario.value : null, `a document (${scenario.ok ? '' : scenario.error})`);
 }
 
-/** What a run holds where it stops: by its own count, and on the heap. */
+/** Runs a scenario, and returns when it stopped and its memory then: the bytes that the engine counted, and those on the heap. */
 export function heldBy(scenario: ScenarioDoc): { at: number; counted: number; real: number } {
   const run = { at: 0, counted: 0 };
   const real = heapBytesOf(() => {
@@ -93,7 +93,7 @@ export function heldBy(scenario: ScenarioDoc): { at: number; counted: number; re
   return { ...run, real: must(real, 'a garbage collector') };
 }
 
-/** Searches for the documents that hold most, compared with their budget. */
+/** `bench memory`: searches for the scenarios that use the most memory, compared with their budget. */
 export async function benchMemory(json: boolean, io: Io): Promise<Result<number>> {
   const all = Array.from({ length: SEEDS }, (_, seed) => ({ seed, ...heldBy(extremeScenario(seed)) }));
   const worst = all.toSorted((a, b) => b.real - a.real).slice(0, 10);

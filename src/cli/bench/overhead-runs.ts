@@ -8,8 +8,7 @@ import { libraryDoc } from '../../scenario/library/index.ts';
 import type { Parts } from '../parts.ts';
 import { median } from './stats.ts';
 
-/** The runs of `bench overhead`: the load of the story `ycsb-a`, each thread as fast as it is answered. */
-
+/** The variants that `bench overhead` compares. Each runs the load of the story `ycsb-a`, every thread as fast as it is answered. */
 export const BUILDS = ['off', 'hlc', 'batch-tso', 'lock-free'] as const;
 export type Build = (typeof BUILDS)[number];
 
@@ -20,18 +19,18 @@ export const BUILD_WORDS: Readonly<Record<Build, string>> = {
   'lock-free': 'batched TSO, lock-free',
 };
 
-/** What capture costs a store for each write. */
+/** The store settings that model what change capture costs for each write. */
 export const COSTS = ['stampUs', 'guardUs', 'observeEntryUs'] as const;
 export type Costs = Partial<Pick<SystemConfig['store'], (typeof COSTS)[number]>>;
 
-/** Enough that every store has writes of several clients in one turn. */
+/** The number of client threads: enough that every store handles writes of several clients at once. */
 export const THREADS = 32;
-/** The prototype's goal: less regression than this. */
+/** The prototype's goal: change capture causes a regression of less than this many percent. */
 export const GOAL_PERCENT = 10;
 
-/** By then every Region is subscribed, so that each write is observed. */
+/** When the load starts. By then every Region is subscribed, so that each write is captured. */
 const START_US = US_PER_S;
-/** All threads begin in the same instant; this is left out of a sample. */
+/** The start of the load that is left out of a sample, because all threads begin at the same instant. */
 const WARM_UP_US = 50 * US_PER_MS;
 
 export interface Setup {
@@ -44,7 +43,7 @@ export interface Figures {
   readonly opsPerS: number;
   readonly p50Ms: number;
   readonly p99Ms: number;
-  /** From a write's arrival at the store until it is proposed: median, and p99. */
+  /** The median time from a write's arrival at the store until it is proposed. `beforeProposeP99Ms` is its p99. */
   readonly beforeProposeMs: number;
   readonly beforeProposeP99Ms: number;
 }
@@ -75,7 +74,10 @@ export function overheadScenario({ build, threads, costs }: Setup, seed: number,
   return build === 'off' ? withoutCdc(scenario) : scenario;
 }
 
-/** A short run without checks. Its quantiles are exact: those of a report are rounded by as much as small costs add. */
+/**
+ * Measures throughput and latency in a short run without checks. It computes exact quantiles, because a report's are rounded by as much as
+ * the small costs add.
+ */
 export function sample(
   setup: Setup,
   seed: number,
@@ -111,7 +113,7 @@ function quantileMs(valuesUs: readonly number[], percent: number): number {
   return (sorted[Math.ceil((sorted.length * percent) / 100) - 1] ?? NaN) / US_PER_MS;
 }
 
-/** Figures beside those without capture. */
+/** A run's metrics, with their ratios to those of a run without change capture. */
 export interface Compared extends Figures {
   readonly throughputRatio: number;
   readonly p50Ratio: number;
@@ -127,12 +129,12 @@ export function compared(figures: Figures, base: Figures): Compared {
   };
 }
 
-/** The worse of what p99 gains and throughput loses. */
+/** Returns the overhead in percent: the larger of the rise in p99 latency and the fall in throughput. */
 export function costPercent({ throughputRatio, p99Ratio }: Compared): number {
   return Math.max(p99Ratio - 1, 1 - throughputRatio) * 100;
 }
 
-/** Of each figure, the median over several runs. */
+/** Returns the median of each metric over several runs. */
 export function medians(runs: readonly Figures[]): Figures {
   const of = (name: keyof Figures): number => median(runs.map((run) => run[name]));
   return {

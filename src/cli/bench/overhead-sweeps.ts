@@ -17,24 +17,33 @@ import {
 import type { Build, Compared, Figures, Setup } from './overhead-runs.ts';
 import type { Parts } from '../parts.ts';
 
-/** How the cost of capture moves with the load and with each modelled cost, and where it reaches the goal's limit. */
+/**
+ * The sweeps of `bench overhead`: how the overhead of change capture varies with the load and with each modelled cost, and where it exceeds
+ * the goal.
+ */
 
 const THREAD_STEPS = [16, 64, 256, LIMITS.threads];
-/** Times a cost's default. */
+/** The values tried for each modelled cost, as multiples of its default. */
 const COST_STEPS = [1, 4, 16, 64, 256, 1_024];
-/** Two steps are a factor of four apart; this many bisections leave a factor of 1.4. */
+/** How often the interval in which the overhead crosses the goal is bisected. Steps are a factor of four apart; this leaves a factor of 1.4. */
 const BISECTIONS = 2;
 
-/** Time that all threads together spend in a sample: about 10,000 operations. More threads need less, down to a few round trips. */
+/**
+ * The simulated time of a sample, summed over all threads: about 10,000 operations. With more threads the sample is shorter, down to a few
+ * round trips.
+ */
 const THREAD_TIME_US = 20 * US_PER_S;
 const WINDOW_MIN_US = 50 * US_PER_MS;
 
 export type Point = Compared & { readonly value: number };
 
 export interface Curve {
-  /** Ascending. */
+  /** The measured points, by ascending value of the swept parameter. */
   readonly points: readonly Point[];
-  /** The last value within the goal (null: none is) and the first beyond it. Null: all are within. */
+  /**
+   * The last value at which the overhead is within the goal (null if none is) and the first beyond it. Null if all values are within the
+   * goal.
+   */
   readonly crossing: { readonly within: number | null; readonly beyond: number } | null;
 }
 
@@ -43,7 +52,7 @@ export interface Sweep extends Curve {
   readonly varies: 'threads' | (typeof COSTS)[number];
 }
 
-/** Measures the steps up to the first beyond the goal, and then between that and the one before. */
+/** Measures the overhead at each step up to the first that exceeds the goal, and then bisects between that step and the one before. */
 export function curveOf(
   steps: readonly number[],
   measure: (value: number) => Result<Compared>,

@@ -8,7 +8,7 @@ import { curveOf } from './overhead-sweeps.ts';
 
 const BASE: Figures = { opsPerS: 1_000, p50Ms: 3, p99Ms: 5, beforeProposeMs: 0.1, beforeProposeP99Ms: 0.3 };
 
-/** The first line of a sweep in which p99 gains this many percent for each µs, and the values that it measured. */
+/** Runs a sweep in which p99 rises by this many percent for each µs. Returns the first line of its text and the values that it measured. */
 function swept(percentPerUs: number): [string, number[]] {
   const curve = curveOf([1, 4, 16, 64, 256], (value) =>
     ok(compared({ ...BASE, p99Ms: BASE.p99Ms * (1 + (value * percentPerUs) / 100) }, BASE)),

@@ -22,14 +22,14 @@ import type { Parts } from '../parts.ts';
 import { table } from '../table.ts';
 
 /**
- * What capture costs those who write: first each build under one load with every check on, then how that moves with the load
- * and with each modelled cost. Simulated time: the figures are the same on every machine.
+ * `bench overhead`: what change capture costs writers. First each variant runs under one load with every check on; then the load and each
+ * modelled cost are varied. All times are simulated, so the results are the same on every machine.
  */
 
-/** Simulated; about 15,000 operations each. */
+/** The simulated length of each run's load: about 15,000 operations. */
 const RUN_US = US_PER_S;
 
-/** Claim of rfcs: text/0083-rawkv-change-data-capture.md. */
+/** The p99 overhead that the real system claims (rfcs: text/0083-rawkv-change-data-capture.md). */
 const CLAIM_PERCENT = 3;
 
 type Row = Compared & { readonly build: Build };

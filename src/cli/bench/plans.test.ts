@@ -2,7 +2,10 @@ import { expect, test } from 'vitest';
 import { partOf } from '../../../tests/matrix.ts';
 import { agreementOf, isInRange, isWithinATenth } from './plans.ts';
 
-/** The plan and the simulated PD share only the fitting of replicas to rules. The seed chooses the kind of change; `bench plans` tries larger clusters. */
+/**
+ * Compares plans with their rehearsals, whose simulated PD shares only the fitting of replicas to rules with the planner. The seed chooses
+ * the kind of change; `bench plans` tries larger clusters.
+ */
 test.each([
   [10, 0],
   [30, 1],

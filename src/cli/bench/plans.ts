@@ -12,15 +12,18 @@ import { US_PER_S } from '../../model/time.ts';
 import type { Io } from '../io.ts';
 import type { BenchFigure } from '../parts.ts';
 
-/** There are nine kinds of change, chosen by the seed. Each meets every small size, and one large one. */
+/**
+ * The number of Regions for each seed. The seed chooses one of nine kinds of change; each kind is tried at every small size, and at one
+ * large size.
+ */
 const SIZES = [10, 20, 50, 100, 200]
   .flatMap((size) => Array.from({ length: 9 }, () => size))
   .concat(1_000, 700, 1_000, 400, 400, 400, 700, 1_000, 400);
 
-/** Then each kind meets sick and unequal clusters. */
+/** The number of Regions for each further seed, with which each kind of change is tried on unhealthy and unequal clusters. */
 const UNEVEN_SIZES = [30, 100, 200].flatMap((size) => Array.from({ length: 9 }, () => size));
 
-/** Snapshots also carry what the rehearsal's clients have written, which no plan counts. */
+/** The allowance for what the rehearsal's clients have written, which snapshots also carry and no plan counts. */
 const OWN_WRITES_MIB = 1;
 
 export interface Agreement {
@@ -28,19 +31,19 @@ export interface Agreement {
   readonly state: string;
   /** The state in which the plan expects its rehearsal to end. */
   readonly expected: 'done' | 'stalled';
-  /** Replicas that are copied or removed. `range`: the plan's own, where PD's dice decide. */
+  /** How many replicas the plan copies or removes. `range` is the plan's own lower and upper bound, since PD chooses some moves at random. */
   readonly planned: number;
   readonly range: readonly [number, number];
   readonly rehearsed: number;
   readonly leastS: number;
   readonly tookS: number;
-  /** The bytes between zones, as a share of the plan's "up to". Null where it promises no such bound. */
+  /** The rehearsal's bytes between zones, as a share of the plan's "up to" bound. Null if the plan gives no such bound. */
   readonly ofMostTraffic: number | null;
-  /** The most Regions at any moment that a zone's loss would stop, beyond those that the plan names. */
+  /** The most Regions, at any moment of the rehearsal, that a zone's loss would stop beyond those that the plan predicts. */
   readonly unforeseen: number;
 }
 
-/** Plans a random change to a random cluster, and runs its rehearsal. */
+/** Plans a random change to a random cluster, runs its rehearsal, and returns how the two compare. */
 export function agreementOf(regions: number, seed: number, isUneven = false): Agreement {
   const { text, plan: change } = randomChange(regions, seed, isUneven);
   const imported = importCluster([readText('random', text)]);
@@ -86,7 +89,10 @@ export function agreementOf(regions: number, seed: number, isUneven = false): Ag
   };
 }
 
-/** Regions whose leaders count half of their voters or more in this zone. A joint change counts as finished. */
+/**
+ * Counts the Regions that have half of their voters or more in this zone, as their leaders see it. A joint membership change counts as
+ * finished.
+ */
 function crowdedIn({ regions, peers, stores }: Frame, zone: string): number {
   const inZone = new Set(stores.filter((store) => store.az === zone).map(({ id }) => id));
   const voting = new Set(
@@ -110,7 +116,7 @@ export function isInRange({ range, rehearsed }: Agreement): boolean {
   return rehearsed >= range[0] && rehearsed <= range[1];
 }
 
-/** Plans against their rehearsals. Each cluster is one line on stderr. */
+/** `bench plans`: compares plans with their rehearsals. Prints one line on stderr for each cluster. */
 export function benchPlans(io: Io): readonly BenchFigure[] {
   const all = [...SIZES, ...UNEVEN_SIZES].map((regions, seed) => {
     const isUneven = seed >= SIZES.length;

@@ -5,14 +5,17 @@ import { heapBytesOf } from '../memory.ts';
 import type { BenchFigure } from '../parts.ts';
 import { median } from './stats.ts';
 
-/** Entries per measured run: a few tenths of a second each on an ordinary machine. */
+/** How many log entries each measured run replicates, by load: a few tenths of a second's work on an ordinary machine. */
 const ENTRIES: Readonly<Record<GroupLoad, number>> = { seq: 20_000, pipe: 20_000, batch: 200_000 };
 const LOADS: readonly GroupLoad[] = ['seq', 'pipe', 'batch'];
 const GROUPS = 1_000;
-/** Rounds by how many groups are active: about as long for each, and long enough that the garbage of the elections counts little. */
+/**
+ * How many rounds to run, by the number of active Raft groups: about equally long for each, and long enough that the garbage of the
+ * elections counts little.
+ */
 const ROUNDS: Readonly<Record<number, number>> = { 1000: 40, 100: 200, 0: 200 };
 
-/** Rows in the order of the table. */
+/** The names of the Raft benchmarks, in the order of the printed table. */
 export const RAFT_BENCHES: readonly string[] = [
   ...[3, 5].flatMap((peers) => LOADS.map((load) => `${peers} peers, ${load}`)),
   ...[GROUPS, 100, 0].map((active) => `${GROUPS} groups, ${active} active`),
@@ -20,8 +23,8 @@ export const RAFT_BENCHES: readonly string[] = [
 ];
 
 /**
- * One row of the consensus core alone. `now` counts CPU time. Null when it cannot be measured here.
- * Each row wants a thread of its own: code that was compiled for another row, and its garbage, would be in the figure.
+ * Runs one benchmark of the Raft core alone; `now` counts CPU time. Null if it cannot be measured here. Run each in a thread of its own, or
+ * code compiled for another benchmark, and its garbage, would distort the result.
  */
 export function benchRaft(row: string, runs: number, now: () => number): BenchFigure | null {
   const rate = (measure: () => number) => {
@@ -64,7 +67,7 @@ export function benchRaft(row: string, runs: number, now: () => number): BenchFi
   );
 }
 
-/** Measures until the compiler is done: two runs in a row that differ by less. */
+/** The warm-up ends when two runs in a row differ by less than this share, which shows that the JIT compiler is done. */
 const STEADY = 0.03;
 const WARM_UP_MAX = 10;
 

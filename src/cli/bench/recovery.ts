@@ -17,10 +17,10 @@ import { median } from './stats.ts';
 import { table } from '../table.ts';
 
 const INSTANTS = 100;
-/** Two intervals of syncpoints, behind the first point. */
+/** Disasters happen between this time and `TO_US`: two syncpoint intervals, after the first syncpoint. */
 const FROM_US = 40 * US_PER_S;
 const TO_US = 100 * US_PER_S;
-/** TiCDC takes no shorter one. */
+/** The syncpoint interval: the shortest that TiCDC accepts. */
 const SYNCPOINT_US = 30 * US_PER_S;
 
 interface Setup {
@@ -74,12 +74,12 @@ export interface RecoveryRow {
   readonly rtoMs: Spread | null;
   readonly lostTxns: Spread | null;
   readonly tornTxns: Spread | null;
-  /** Instants after which the clusters were found equal, and at which any check was violated. */
+  /** After how many of the disasters the clusters were found equal. `violated` counts those in which any check was violated. */
   readonly equal: number;
   readonly violated: number;
 }
 
-/** Each way against a disaster at the same random instants, with the real clocks and all checks on. */
+/** `bench recovery`: tries each recovery method on disasters at the same random instants, with production timers and all checks on. */
 export async function benchRecovery(json: boolean, io: Io): Promise<Result<number>> {
   const rng = Rng.fromSeed(1).fork('disasters');
   const instants = Array.from({ length: INSTANTS }, () => rng.between(FROM_US, TO_US)).toSorted(

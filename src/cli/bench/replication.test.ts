@@ -3,7 +3,7 @@ import { engineOf } from '../../engine/testing.ts';
 import type { Report } from '../../model/report.ts';
 import { compareModes, expectedSaving, placementScenario, PLACEMENTS } from './replication.ts';
 
-/** Some 350 writes after the election. */
+/** Returns the report of a shortened run, with about 350 writes after the election. */
 function reportOf(...args: Parameters<typeof placementScenario>): Report {
   const scenario = placementScenario(...args);
   const workload = scenario.workload.map((each) =>

@@ -12,8 +12,8 @@ import type { Parts } from '../parts.ts';
 import { table } from '../table.ts';
 
 /**
- * What follower replication saves and costs: the same writes with the leader serving every replica, and with one copy per
- * zone. Simulated time and counted bytes: the figures are the same on every machine.
+ * `bench replication`: what follower replication saves and costs. The same writes run with the leader serving every replica, and with one
+ * copy per zone. Time is simulated and bytes are counted, so the results are the same on every machine.
  */
 
 /** The replicas of a Region by zone, the leader's zone first. */
@@ -36,18 +36,18 @@ export const PLACEMENTS: readonly Placement[] = [
 
 const SIZES = [100, 1_000, 10_000] as const;
 const STANDARD_SIZE = 1_000;
-/** The layout on which the sizes are compared. */
+/** The index in `PLACEMENTS` of the layout on which value sizes are compared. */
 const STANDARD_PLACEMENT = 3;
 
-/** The other ways to have one copy per zone, on the same layout. */
+/** The replication modes besides `broadcast` that send one copy per zone. They are measured on the standard layout. */
 const OTHER_MODES = ['ranges', 'forward', 'pull'] as const;
 type Mode = 'leader' | 'broadcast' | (typeof OTHER_MODES)[number];
 
-/** Elections are over by then. */
+/** When the writes begin. Elections are over by then. */
 const BEGIN_US = 1_500 * US_PER_MS;
 const WRITING_US = 8 * US_PER_S;
 
-/** Of the copies that leave the leader's zone, the share that one copy per zone does without. */
+/** Returns the share of the entry copies leaving the leader's zone that is saved by sending only one copy per zone. */
 export function expectedSaving({ zones }: Placement): number {
   const others = zones.slice(1).map(({ voters, learners }) => voters + learners);
   const copies = others.reduce((sum, count) => sum + count, 0);
@@ -91,12 +91,12 @@ interface Row {
   readonly mode: string;
   readonly placement: string;
   readonly valueBytes: number;
-  /** Copies of an entry that cross zones. */
+  /** The mean number of copies of an entry that cross zones. */
   readonly copies: number;
   readonly copiesBefore: number;
   readonly saved: number;
   readonly expected: number;
-  /** Of all bytes between zones, with answers, headers and clients. */
+  /** The share saved of all bytes between zones, including responses, headers and client traffic. */
   readonly savedOfAll: number;
   readonly writeP50Ratio: number;
   readonly writeP99Ratio: number;
@@ -186,6 +186,6 @@ const NOTES =
   'Freshness: from the leader’s log to the disk of a replica in another zone, all of them together.';
 
 function percent(share: number): string {
-  // Without the sign of a zero.
+  // Adding 0 turns −0 into 0, so that no sign is printed.
   return `${(Math.round(1_000 * share) / 10 + 0).toFixed(1)} %`;
 }

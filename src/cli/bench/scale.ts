@@ -11,32 +11,32 @@ import { median } from './stats.ts';
 import { table } from '../table.ts';
 import { cpuMs } from '../tasks.ts';
 
-/** By then every Region has its leader, and the clients have their routes. */
+/** When measuring starts by default. By then every Region has its leader, and the clients have cached their routes. */
 const SETTLED_US = 3 * US_PER_S;
 
-/** `fromUs`: what comes before it is not measured. */
+/** A benchmark case. The simulated time before `fromUs` is not measured. */
 type Case = readonly [name: string, scenario: ScenarioDoc, fromUs?: number];
 
-/** What the number of Regions costs: CPU time under one load, and without any. */
+/** `bench regions`: the CPU time that the number of Regions costs, under the same load and when idle. */
 export const benchRegions = scaleBench(() => [
   ['10 Regions', regionsBench(10)],
   ['3,000 Regions', regionsBench(3_000)],
   ['3,000 Regions, idle', { ...regionsBench(3_000), workload: [] }],
 ]);
 
-/** What the number of tables costs, each with the same load. */
+/** `bench tables`: the CPU time that the number of tables costs, with the same load on each table. */
 export const benchTables = scaleBench(() => [
   ['20 tables', tablesBench(20)],
   ['200 tables', tablesBench(200)],
 ]);
 
-/** What the keys that were written earlier cost in a quiet second. */
+/** `bench keys`: the CPU time that previously written keys cost in a second with little load. */
 export const benchKeys = scaleBench(() => [
   ['after 1,000 keys', keysBench(1_000), KEYS_LOADED_US],
   ['after 10,000 keys', keysBench(10_000), KEYS_LOADED_US],
 ]);
 
-/** What the size of a transaction costs, from its locks to its rows in a database. Each row fills a batch. */
+/** `bench transactions`: the CPU time that a transaction's size costs, from its locks to its rows in a database. Each row fills a batch. */
 export const benchTransactions = scaleBench(() => [
   ['no transaction', transactionBench(0)],
   ['100 rows', transactionBench(100)],
@@ -47,7 +47,7 @@ function scaleBench(cases: () => readonly [Case, ...Case[]]) {
   return (json: boolean, io: Io, parts: Parts, runs: number) => compared(cases(), json, io, parts, runs);
 }
 
-/** Each row is compared with the one above. */
+/** Measures the CPU time of each case, and prints a table that compares each with the one before. */
 async function compared(
   cases: readonly [Case, ...Case[]],
   json: boolean,
@@ -55,7 +55,8 @@ async function compared(
   parts: Parts,
   runs: number,
 ): Promise<Result<number>> {
-  // With the last engine V8 would collect the shapes of its classes, and with them all compiled code: no round would be warm.
+  // Keep one engine alive. Otherwise V8 would collect the shapes of its classes, and with them all compiled code, so no round would be
+  // warm.
   const kept = playedTo(cases[0][1].untilUs, cases[0][1], parts);
   // The first round compiles the code and is not counted.
   const [, ...rounds] = Array.from({ length: runs + 1 }, () => cases.map((each) => cpuMsPerS(each, parts)));
@@ -66,7 +67,7 @@ async function compared(
       name,
       cpuMsPerS: median(rounds.map((round) => round[i] ?? 0)),
       ratio: i === 0 ? null : median(ratios),
-      // On a shared machine single rounds differ so much that a median alone would promise more than it can keep.
+      // The range is shown because on a shared machine single rounds differ so much that a median alone would be misleading.
       range: i === 0 ? null : [Math.min(...ratios), Math.max(...ratios)],
     };
   });
@@ -86,7 +87,7 @@ async function compared(
 }
 
 function cpuMsPerS([, scenario, fromUs = SETTLED_US]: Case, parts: Parts): number {
-  // Nobody pays for the garbage of the run before.
+  // Collect the previous run's garbage first, so that it is not measured.
   collectGarbage();
   const engine = playedTo(fromUs, scenario, parts);
   const before = cpuMs();

@@ -20,7 +20,7 @@ const THREE_ZONES = [
   { id: 'az-3', name: 'AZ 3' },
 ];
 
-/** The first half minute of the default story: a transfer, a split and a crash are in it. */
+/** The first 30 s of the default story, which include a leader transfer, a split and a crash. */
 export function firstLightBench(): ScenarioDoc {
   return { ...must(libraryDoc('first-light'), 'first-light'), untilUs: 30 * US_PER_S };
 }
@@ -42,7 +42,7 @@ export function rehearsalBench(): ScenarioDoc {
   return { ...must(scenario, 'a rehearsal'), untilUs: 12 * US_PER_S };
 }
 
-/** 100 Regions with three replicas on nine stores, captured by two, under a load of every Region. */
+/** A scenario of 100 Regions with three replicas on nine stores, with two captures and load on every Region. */
 export function largeBench(): ScenarioDoc {
   return scenarioOf({
     id: 'bench-large',
@@ -73,7 +73,7 @@ export function largeBench(): ScenarioDoc {
   });
 }
 
-/** The stores and threads of `large` with so many Regions: writes only, production clocks, no Region sleeps, nobody captures. */
+/** The stores and threads of the benchmark `large` with this many Regions: writes only, production timers, no hibernation and no capture. */
 export function regionsBench(regions: number): ScenarioDoc {
   const large = largeBench();
   return {
@@ -91,7 +91,7 @@ export function regionsBench(regions: number): ScenarioDoc {
   };
 }
 
-/** Writes only, three replicas, nobody captures: the path from client to quorum alone. */
+/** A scenario of writes only, with three replicas and no capture: just the path from client to quorum. */
 export function writesBench(): ScenarioDoc {
   return scenarioOf({
     id: 'bench-writes',
@@ -105,7 +105,7 @@ export function writesBench(): ScenarioDoc {
   });
 }
 
-/** `n − 1` boundaries of two letters, or three where those are too few, that cut the alphabet into `n` parts of nearly the same size. */
+/** Returns `n − 1` split keys that cut the alphabet into `n` nearly equal parts. They have two letters, or three if two are too few. */
 export function evenKeys(n: number): string[] {
   const keys: string[] = [];
   for (let i = 1; i < n; i++) {
@@ -117,7 +117,7 @@ export function evenKeys(n: number): string[] {
   return keys;
 }
 
-/** Tables that flow into MySQL, with a thread for every five of them, and a schema change each second. */
+/** A scenario of `count` tables that are replicated to MySQL, with one client thread per five tables and a schema change each second. */
 export function tablesBench(count: number): ScenarioDoc {
   const scenario = must(libraryDoc('ddl-every-kind'), 'story');
   const tables = Array.from({ length: count }, (_, i) => ({ name: `t${i}` }));
@@ -141,10 +141,13 @@ export function tablesBench(count: number): ScenarioDoc {
   };
 }
 
-/** By then the records of `keysBench` are loaded, and in Kafka. */
+/** The time by which the records of `keysBench` are loaded and have reached Kafka. */
 export const KEYS_LOADED_US = 15 * US_PER_S;
 
-/** Loads so many records, and then writes 20 times a second. Kafka gets every key, and the second cluster a range without the records. */
+/**
+ * A scenario that loads this many records, and then writes 20 times a second. Kafka gets every key, and the downstream cluster a range
+ * without the records.
+ */
 export function keysBench(records: number): ScenarioDoc {
   const load = { threads: 100, records, fields: 1, fieldBytes: 8, startAtUs: seconds(3), operations: 1 };
   const trickle = { threads: 1, keys: 10, thinkUs: 50 * US_PER_MS, readPercent: 0, valueBytes: 8 };
@@ -172,7 +175,10 @@ export function keysBench(records: number): ScenarioDoc {
   });
 }
 
-/** One transaction, after the 3 s in which a benchmark lets its cluster settle. It has reached the database by the end. */
+/**
+ * A scenario of one transaction with this many rows, after the 3 s in which a benchmark lets its cluster settle. The rows have reached the
+ * database by the end.
+ */
 export function transactionBench(rows: number): ScenarioDoc {
   const update: ScenarioCommand = {
     at: seconds(3.1),

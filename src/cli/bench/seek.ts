@@ -17,10 +17,10 @@ const SEEKS = 1_000;
 const PORTION_US = 10 * US_PER_S;
 
 /**
- * What going back costs: the memory that a run takes more when it keeps its history, per simulated second (it packs values that
- * one without history leaves open, so this is less than the sum of its parts), and how long a seek to a random moment takes.
- * Each seek replays and compares, so the figures stand for a run that is proven to be the same. It is a task of its own, as in the
- * page's worker: between two of them the engine under it tidies up.
+ * `bench seek`: measures how much more memory a run takes per simulated second when it keeps its history, and how long a seek to a random
+ * moment takes. The extra memory is less than the sum of its parts, because such a run packs values that one without history leaves
+ * unpacked. Each seek replays and compares, so the measured run is proven to be the same. Each is also a task of its own, as in the page's
+ * worker: the JavaScript engine can clean up between two.
  */
 export async function benchSeek(
   now: () => number,
@@ -73,13 +73,13 @@ interface Ran extends Cost {
   readonly engine: Engine;
 }
 
-/** The engine is gone afterwards: it would be in the way of every later garbage collection. */
+/** Measures a run without history, and drops its engine, which would otherwise slow every later garbage collection. */
 function runBare(scenario: ScenarioDoc, now: () => number, note: (words: string) => void): Result<Cost> {
   const ran = runWhole(scenario, false, now, note);
   return ran.ok ? ok({ heapBytes: ran.value.heapBytes, wallMs: ran.value.wallMs }) : ran;
 }
 
-/** Memory is what the run added to the process, after collecting garbage. */
+/** Runs a scenario to its end. Returns the engine, the wall time, and the memory that the run added to the process after garbage collection. */
 function runWhole(
   scenario: ScenarioDoc,
   history: boolean,
@@ -100,16 +100,16 @@ function runWhole(
   return ok({ engine, heapBytes: usedBytes() - beforeBytes, wallMs });
 }
 
-/** Heap and typed arrays that are in use. */
+/** Returns the bytes in use by the heap and by typed arrays, after garbage collection. */
 function usedBytes(): number {
-  // What goes the first time may have held other things.
+  // Collect twice: what the first collection frees may have kept other objects alive.
   collectGarbage();
   collectGarbage();
   const { heapUsed, arrayBuffers } = memoryUsage();
   return heapUsed + arrayBuffers;
 }
 
-/** Node hands its collector out only on demand. */
+/** Forces a garbage collection. Node exposes `gc` only once the flag is set. */
 function collectGarbage(): void {
   setFlagsFromString('--expose-gc');
   runInNewContext('gc()');

@@ -1,4 +1,4 @@
-/** The middle of the values in order; the mean of the two middle ones when their number is even. 0 for none. */
+/** Returns the median: the mean of the two middle values if their number is even, and 0 for no values. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   const middle = Math.floor(sorted.length / 2);

@@ -10,35 +10,38 @@ import type { HeadlessEngine, Parts } from '../parts.ts';
 import { table } from '../table.ts';
 
 /**
- * Two places were proposed for what a store knows of zones: one table for the store, or one in each peer. What either costs
- * and how long it is behind, with the real system's settings.
+ * `bench zones`: compares two proposed places for a store's knowledge of zones, one table per store or one in each peer. Measures what each
+ * costs and how long it is out of date, with the real system's settings.
  */
 
 type Home = ScenarioDoc['config']['replication']['zonesIn'];
 const HOMES: readonly Home[] = ['store', 'peer'];
 const SIZES: readonly number[] = [100, 1_000];
 
-/** Stores ask PD at their start, and every minute from then on: the first comes when the cluster is at rest, the second after that. */
+/**
+ * When the cluster is at rest. Stores ask PD for zones at their start and then every minute: the first refresh is over by this time, and
+ * the second comes after it.
+ */
 const CALM_US = 3 * US_PER_S;
 const SPLIT_US = 5 * US_PER_S;
 const MERGE_US = 75 * US_PER_S;
 const UNTIL_US = 140 * US_PER_S;
 const LOOK_EVERY_US = US_PER_S / 4;
-/** Two 64-bit numbers: a store and its zone. */
+/** The size of an entry in a table of zones: two 64-bit numbers, a store and its zone. */
 const ENTRY_BYTES = 16;
 
 interface Row {
   readonly home: Home;
   readonly regions: number;
-  /** Messages to peers each time that a store has asked PD, of all stores together. */
+  /** How many messages all stores together send to their peers for each refresh from PD. */
   readonly messages: number;
   readonly bytesPerRegion: number;
-  /** For how long the leader of a Region then does not know who is where. */
+  /** For how many seconds after a split a Region's leader does not know its peers' zones. `afterMergeS` is the same after a merge. */
   readonly afterSplitS: number;
   readonly afterMergeS: number;
 }
 
-/** Five replicas of each Region, all on the same stores, so that PD moves nothing before it merges. */
+/** A scenario with five replicas of each Region, all on the same stores, so that PD moves nothing before it merges. */
 function zonesScenario(home: Home, regions: number): ScenarioDoc {
   const zones = ['az-1', 'az-1', 'az-2', 'az-2', 'az-3'];
   return scenarioOf({
@@ -66,7 +69,10 @@ function zonesScenario(home: Home, regions: number): ScenarioDoc {
   });
 }
 
-/** A write each second to these places, so that nobody there sleeps; a whole number is where a Region begins. */
+/**
+ * Returns one write a second to each of `places`, so that the Regions there do not hibernate. A place is counted in Regions: a whole number
+ * is where one begins.
+ */
 function writes(
   fromUs: number,
   untilUs: number,
@@ -82,7 +88,7 @@ function writes(
   );
 }
 
-/** Simulated time until no leader of these Regions serves anybody for want of a zone, from now on. */
+/** Advances to `untilUs`, and returns for how long from now some leader of these Regions served a peer itself because its zone was unknown. */
 function blindUs(engine: HeadlessEngine, regions: readonly number[], untilUs: number): number {
   const from = engine.at;
   let blind = 0;
@@ -96,7 +102,7 @@ function blindUs(engine: HeadlessEngine, regions: readonly number[], untilUs: nu
   return blind;
 }
 
-/** What one of them comes to with so many Regions. */
+/** Measures one place for the table of zones (`home`), in a cluster of this many Regions. */
 export function measureZones(home: Home, regions: number, parts: Pick<Parts, 'createEngine'>): Result<Row> {
   const built = parts.createEngine(zonesScenario(home, regions), { history: false, checks: [] });
   if (!built.ok) return built;
@@ -104,7 +110,7 @@ export function measureZones(home: Home, regions: number, parts: Pick<Parts, 'cr
   engine.advance(CALM_US);
   const before = engine.report().replication.zoneNews;
   engine.advance(SPLIT_US);
-  // The new Region has the next free id.
+  // The Region created by the split has the next free id.
   const afterSplit = blindUs(engine, [1, regions + 1, regions + 2], MERGE_US);
   const { zoneNews, zonesKept } = engine.report().replication;
   const afterMerge = blindUs(engine, [4, 5, 6], UNTIL_US);

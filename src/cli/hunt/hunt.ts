@@ -21,7 +21,7 @@ import { ProgressLine } from '../progress-line.ts';
 import { readJobs, readShard } from '../seeds.ts';
 import { loadSource, SCENARIO_FLAGS } from '../source.ts';
 
-/** They change a scenario, and so need one. */
+/** The flags of `hunt` that change a scenario, and so require one. */
 const CHANGES: FlagSpec = {
   '--timers': SCENARIO_FLAGS['--timers'],
   '--until': SCENARIO_FLAGS['--until'],
@@ -30,7 +30,7 @@ const CHANGES: FlagSpec = {
   '--do': SCENARIO_FLAGS['--do'],
 };
 
-/** What `hunt` and `bench hunt` share. */
+/** The flags that `hunt` and `bench hunt` share. */
 export const SEARCH_FLAGS: FlagSpec = {
   '--seed': { value: 'N', about: `Choose the series of trials (default: ${DEFAULT_PLAN.seed}).` },
   '--budget': {
@@ -87,7 +87,7 @@ export const HUNT: Command = {
   run: huntCommand,
 };
 
-/** Searches for a run that fails, and prints the few commands that it takes. */
+/** Searches for a run that fails, and prints the few commands that reproduce the failure. */
 async function huntCommand(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const plan = await readPlan(args, io);
   if (!plan.ok) return plan;
@@ -196,7 +196,7 @@ async function readPlan(args: Args, io: Io): Promise<Result<HuntPlan>> {
 }
 
 async function withScenario(plan: HuntPlan, word: string, args: Args, io: Io): Promise<Result<HuntPlan>> {
-  // Here --seed chooses the series of trials, and the scenario keeps its own.
+  // For a hunt, --seed chooses the series of trials, and the scenario keeps its own seed.
   const source = await loadSource(word, withoutFlag(args, '--seed'), io);
   if (!source.ok) return source;
   const { scenario, viewpoint } = source.value;
@@ -212,7 +212,7 @@ async function withScenario(plan: HuntPlan, word: string, args: Args, io: Io): P
   return ok({ ...plan, scenario, off });
 }
 
-/** The default plan with the seed and the budget of the flags. */
+/** Returns the default hunt plan with the values of `--seed` and `--budget`. */
 export function readSearch(args: Args): Result<HuntPlan> {
   const seed = readWhole(args, '--seed', 0, DEFAULT_PLAN.seed);
   if (!seed.ok) return seed;
@@ -220,7 +220,7 @@ export function readSearch(args: Args): Result<HuntPlan> {
   return budget.ok ? ok({ ...DEFAULT_PLAN, seed: seed.value, budget: budget.value }) : budget;
 }
 
-/** Null without the flag. */
+/** Parses `--cpu`, the hunt's limit in CPU seconds; null if the flag is not given. */
 function readCpu(args: Args): Result<number | null> {
   if (!args.has('--cpu')) return ok(null);
   return args.has('--budget')
@@ -241,7 +241,7 @@ function readGoal(text: string | null): Result<RunCondition> {
   const goal = text === null ? DEFAULT_PLAN.goal : conditionOf(text);
   if (goal?.on === 'lag' && goal.aboveMs * US_PER_MS >= LIMITS.untilUs)
     return fail('--goal: expected a lag below 1h, since no run is longer');
-  // Trials have no captions.
+  // A caption cannot be a goal, because trials have no captions.
   if (goal !== null && goal.on !== 'caption') return ok(goal);
   return fail(
     `--goal: expected violation, 'lag checkpoint|resolved-ts|write 30s', 'log WORDS' or 'leader region=3', got ${JSON.stringify(text)}`,

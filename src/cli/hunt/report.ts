@@ -28,7 +28,10 @@ interface Found extends Pick<Find, 'trial' | 'base' | 'control'> {
 
 interface Curves {
   readonly each: number;
-  /** How many futures of each moment fail, with later commands dropped and kept; null where they were not run. */
+  /**
+   * For each moment, how many of the runs that branch off there fail, with later commands dropped and with them kept. `kept` is null if
+   * those were not run.
+   */
   readonly moments: readonly {
     readonly atMs: number;
     readonly dropped: number;
@@ -39,13 +42,13 @@ interface Curves {
 
 /** What `hunt --json` prints. */
 export interface HuntReport extends Pick<HuntPlan, 'off' | 'goal' | 'seed' | 'from'> {
-  /** One of the two is null. */
+  /** The hunt's budget in simulated events. Null if the hunt was limited by CPU seconds (`cpu`) instead; `cpu` is null otherwise. */
   readonly budget: number | null;
   readonly cpu: number | null;
   readonly scenario: string | null;
   readonly stopped: boolean;
   readonly found: Found | null;
-  /** Null unless a rule is off and nobody would have noticed `found`. */
+  /** The follow-up hunt for a violation that a client can notice. Null unless a rule is off and nobody would have noticed `found`. */
   readonly harm: { readonly runs: number; readonly found: Found | null } | null;
   readonly futures: Curves | null;
   readonly unrelated: readonly Found[];
@@ -195,7 +198,10 @@ function harmLines({ runs, found }: NonNullable<HuntReport['harm']>, stopped: bo
   ];
 }
 
-/** Only of a check: a goal that is met, or a run that hangs, is no invariant. */
+/**
+ * Returns the line that says whether a client could notice the failure. Only a violated check gets one: a goal that is met, or a run that
+ * hangs, is no invariant.
+ */
 function noticedLines({ check, noticed }: Found): readonly string[] {
   if (noticed === null || !CHECKS.some(({ id }) => id === check)) return [];
   return noticed.length === 0
@@ -221,7 +227,7 @@ function curvesText({ moments, each }: Curves): string {
   );
 }
 
-/** So many kinds of commands are named; `--json` has all. */
+/** How many kinds of command the text lists; `--json` has all of them. */
 const ACTIONS_SHOWN = 8;
 
 function triedLines({ tried, stopped, next }: HuntReport): readonly string[] {

@@ -9,11 +9,14 @@ import type { SweepReport } from '../../headless/sweep-report.ts';
 import { firstSeed, seedCount, Totals, WHOLE } from '../../headless/sweep-report.ts';
 import { exitCodeOf, failureText, summaryText } from './text.ts';
 
-/** A failure with its steps and link has a few kilobytes, and a string holds twice as much as this. */
+/**
+ * The largest allowed size of a shard's report file: half of what a string can hold. A failure with its commands and link takes a few
+ * kilobytes.
+ */
 const FILE_BYTES = 256 * 1_048_576;
 
 interface Piece {
-  /** Its file, and its line where the file has several. */
+  /** The report's file, with its line number if the file has several reports. */
   readonly name: string;
   readonly report: SweepReport;
 }
@@ -49,7 +52,7 @@ export async function merge(
   return ok(exitCodeOf(report, args.has('--strict')));
 }
 
-/** One report in any layout, or one on each line. */
+/** Parses a file of shard reports: either one JSON report in any layout, or one report on each line. */
 function piecesIn(path: string, text: string): Result<Piece[]> {
   if (text.trim() === '') return fail(`${path}: is empty, expected what \`sweep --json\` prints`);
   const whole = parsed(text);
@@ -71,7 +74,7 @@ function parsed(text: string): unknown {
   }
 }
 
-/** What all shards of a sweep have in common, by the name that an error gives it. */
+/** Returns what all shards of one sweep must have in common, keyed by the name that an error message uses. */
 function identityOf({ scenario, nemesis, mix, coverage }: SweepReport): Readonly<Record<string, unknown>> {
   const { options, document, version, to, shard } = coverage;
   return {
@@ -100,7 +103,10 @@ function foreign(pieces: readonly Piece[]): string | null {
   return null;
 }
 
-/** Every seed must be there once. An interrupted shard counts together with the report that goes on from it. */
+/**
+ * Returns an error message unless the reports cover every seed exactly once. An interrupted shard counts together with the report that
+ * continues it.
+ */
 function gapOrOverlap(pieces: readonly Piece[], from: number): string | null {
   const { to, shard } = must(pieces[0], 'a report').report.coverage;
   const startOf = ({ report: { coverage } }: Piece) => firstSeed(coverage.from, coverage.shard);

@@ -10,10 +10,10 @@ import { must } from '../../base/assert.ts';
 import type { SweepReport } from '../../headless/sweep-report.ts';
 import { cli } from '../testing.ts';
 
-/* Sweeps as processes: with signals, and in the hands of real schedulers. */
+/* Tests of sweeps as real processes: with signals, and under real schedulers. */
 
 const RAFTIDE = fileURLToPath(new URL('../../../scripts/raftide.mjs', import.meta.url));
-/** About half of its seeds fail by then. */
+/** A scenario in which about half of the seeds fail within the 650 ms. */
 const STORY = [
   'h9-cas-order',
   '--off',
@@ -34,13 +34,16 @@ const env = {
   NODE_ENV: undefined,
 };
 
-/** `.ci/run` installs them, and says by this variable that nothing may be skipped for want of one. */
+/**
+ * True if a test should be skipped because one of these programs is missing. `.ci/run` installs them, and sets `NEEDS_PROGRAMS` so that no
+ * test is skipped.
+ */
 function lacks(...programs: string[]): boolean {
   const absent = programs.some((name) => spawnSync('sh', ['-c', `command -v ${name}`], { env }).status !== 0);
   return absent && process.env['NEEDS_PROGRAMS'] === undefined;
 }
 
-/** Only root may make them, and not in an ordinary container. */
+/** True if Linux namespaces cannot be created. Only root may create them, and not in an ordinary container. */
 const noNamespaces = spawnSync('unshare', [...NAMESPACES, 'true'], { env }).status !== 0;
 
 let folder = '';
@@ -65,7 +68,7 @@ function isolated(script: string, line: string) {
   return start('unshare', [...NAMESPACES, 'bash', file, line]).ended;
 }
 
-/** Saves a printed job under the name that it asks for, and gives the commands of its comments. */
+/** Saves a printed job under the file name that it asks for, and returns the run and merge commands from its comments. */
 function saved(text: string) {
   const part = (pattern: RegExp) => must(pattern.exec(text)?.[1], String(pattern));
   writeFileSync(join(folder, part(/^# Save this as (sweep\.[a-z]+)/m)), text);
@@ -106,7 +109,7 @@ test.skipIf(noNamespaces || lacks('slurmctld', 'slurmd', 'sbatch', 'munged', 'ip
   async () => {
     const job = saved((await raftide(...SWEEP, '--shards', '3', '--print', 'slurm').ended).out);
     const ran = await isolated('slurm.sh', job.run);
-    // The highest exit code of any shard.
+    // The job exits with the highest exit code of any shard.
     expect(ran.code, ran.err).toBe(1);
     const whole = await raftide(...SWEEP, '--json').ended;
     expect(JSON.parse(whole.out)).toMatchObject({ seeds: 6, ok: false });

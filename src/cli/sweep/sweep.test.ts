@@ -24,7 +24,7 @@ const SWEEP = ['sweep', ...STORY, '--do', 'at=1ms splitRegion region=999', '--se
 
 const reportOf = ({ out }: { out: string }) => JSON.parse(out) as SweepReport;
 
-/** The words that a real shell makes of a line. */
+/** Returns the arguments into which a real shell splits a line. */
 function wordsOf(line: string, env: Record<string, string> = {}): string[] {
   return execFileSync('/bin/sh', ['-c', `printf '%s\\0' ${line}`], { encoding: 'utf8', env })
     .split('\0')
@@ -199,7 +199,7 @@ describe('--nemesis', () => {
   });
 
   test('does not judge a run that is only too short, as the sweep does not', async () => {
-    // It starts after every end of the run.
+    // This scenario's workload starts later than any end of the run.
     const late = {
       v: 1,
       id: 'late',

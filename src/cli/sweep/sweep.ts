@@ -57,12 +57,12 @@ export const SWEEP: Command = {
   run: sweep,
 };
 
-/** A sweep as its command line asks for it. */
+/** A sweep as its command line specifies it, with the number of threads. */
 export interface SweepPlan extends Sweep {
   readonly jobs: number;
 }
 
-/** One scenario with many seeds; each failure becomes a link that replays it. */
+/** Runs one scenario with many seeds, and prints each failure as a link that replays it. */
 async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<number>> {
   const [first, ...rest] = args.positional;
   if (first === 'merge') {
@@ -75,7 +75,7 @@ async function sweep(args: Args, io: Io, parts: Parts): Promise<Result<number>> 
   }
   if (rest.length > 0) return fail(`sweep: too much: ${JSON.stringify(rest.at(-1))}; it takes one scenario`);
   const printing = wantsJob(args);
-  // A scheduler spreads shards of one thread best.
+  // A printed job defaults to one thread per shard, because a scheduler distributes those best.
   const plan = await readPlan(args, io, parts, printing ? 1 : parts.cpus);
   if (!plan.ok) return plan;
   if (printing) return printJob(workOf(plan.value, args), args, io);
@@ -122,7 +122,7 @@ async function runSweep(
 ): Promise<Result<number>> {
   const { from, to, shard, options } = plan;
   const json = args.has('--json');
-  // Now, since a long sweep may outlive the file of its build.
+  // Read the version before the sweep starts, since a long sweep may outlive the file of its build.
   const build = version();
   const count = seedCount(plan, shard);
   if (count === 0)

@@ -6,17 +6,17 @@ import { timersText } from '../../model/timers.ts';
 import type { WhyNotJudged } from '../../model/verdict.ts';
 import { EXIT_FAILED, EXIT_OK } from '../command.ts';
 
-/** `withSteps`: after shrinking they are few. */
+/** Formats a failed seed with its link. `withSteps` adds its commands, which are few after shrinking. */
 export function failureText(failed: FailedSeed, withSteps: boolean): string {
   const { seed, failure, words, atMs, commands, link } = failed;
   const lines = [...(withSteps ? commands : []), link].map((line) => `    ${line}\n`);
   return `seed ${seed}: ${failure} at ${formatMoment(Math.round(atMs * US_PER_MS))}: ${words}\n${lines.join('')}`;
 }
 
-/** Seeds whose warnings the text spells out. `--json` has all. */
+/** The most seeds whose warnings the text lists. `--json` has all. */
 const WARNED_SHOWN_MAX = 10;
 
-/** What follows the failures. */
+/** Formats the summary that a sweep prints after its failures. */
 export function summaryText(report: SweepReport): string {
   const { seeds, judged, failures, damage, coverage } = report;
   const actions = Object.entries(report.deeds).sort(([, x], [, y]) => y - x);
@@ -49,7 +49,7 @@ const WHY: Readonly<Record<Exclude<WhyNotJudged, 'recovery'>, string>> = {
   check: 'a check could not finish',
 };
 
-/** With the first reason of each seed. */
+/** Says how many seeds were not judged and why, using the first reason of each seed. */
 function unjudgedText({ seeds, judged, notJudged }: SweepReport): string {
   const firsts = notJudged.filter(({ seed }, i) => notJudged[i - 1]?.seed !== seed);
   // Reports of earlier versions give no reason.
@@ -59,7 +59,7 @@ function unjudgedText({ seeds, judged, notJudged }: SweepReport): string {
   return `${seeds - judged} not judged (${[...reasons].join('; ')})`;
 }
 
-/** 1 for a failure, or where nothing was judged. With `--strict`, also for a seed that is degraded or not judged. */
+/** Returns a sweep's exit code: 1 for a failure, or if nothing was judged. With `--strict`, also 1 if a seed is degraded or not judged. */
 export function exitCodeOf(report: SweepReport, isStrict: boolean): number {
   const isAllOk = report.judged === report.seeds && (report.results?.['degraded'] ?? 0) === 0;
   return report.ok && !provesNothing(report) && (isAllOk || !isStrict) ? EXIT_OK : EXIT_FAILED;
@@ -81,7 +81,7 @@ function warningLines({ damage, notJudged }: Findings): string {
   return lines.join('') + (more > 0 ? `… and ${more} more with warnings; --json lists them\n` : '');
 }
 
-/** A seed that skipped a step may be clean only because it never came to what the story is about. */
+/** Lists the commands that were impossible on some seeds. Such a seed may be clean only because it never reached what the story is about. */
 function refusedLines({ refused }: Findings): string {
   return [...new Set(refused.map(({ command }) => command))]
     .map((step) => {
