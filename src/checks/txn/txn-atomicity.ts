@@ -103,7 +103,7 @@ class TxnAtomicity extends CheckBase {
     }
     if (step.kind === 'txn.commit-proposed') this.onCommit(before, step, applied, report);
     else this.set({ ...before, rolledBack: [...before.rolledBack, step.key] });
-    this.judge(this.txnOf(step.cluster, step.startTs), step, applied, report);
+    this.judge(before, step, applied, report);
   }
 
   private onCommit(
@@ -136,13 +136,14 @@ class TxnAtomicity extends CheckBase {
   }
 
   /** Reports a transaction that has both a committed key and a rolled-back key. */
-  private judge(txn: Txn, step: TxnStep, applied: Applied, report: Report): void {
+  private judge(before: Txn, step: TxnStep, applied: Applied, report: Report): void {
+    const txn = this.txnOf(step.cluster, step.startTs);
     const done = txn.committed[0];
     const undone = txn.rolledBack[0];
     this.evaluations++;
     if (done === undefined || undone === undefined) return;
     // Report only once, at the step that broke atomicity.
-    if (txn.committed.length > 1 && txn.rolledBack.length > 1) return;
+    if (before.committed.length > 0 && before.rolledBack.length > 0) return;
     const says = ['txn-atomicity.half', txn.cluster, txn.startTs, done, txn.commitTs, undone] as const;
     report(this.violation(applied, step.region, step.store, says));
   }

@@ -48,6 +48,15 @@ test('what a client was told is committed must be, everywhere', () => {
   expect(words(txnAtomicity, forgotten)[0]).toContain('never was');
 });
 
+test('half a transaction is reported once, however many keys follow', () => {
+  const three = () => both(started()).prewrite('t1_r2', 10, 't1_r0');
+  for (const trace of [
+    three().commitKey('t1_r0', 10, 20).rollbackKey('t1_r1', 10).rollbackKey('t1_r2', 10),
+    three().rollbackKey('t1_r2', 10).commitKey('t1_r0', 10, 20).commitKey('t1_r1', 10, 20),
+  ])
+    expect(words(txnAtomicity, trace)).toHaveLength(1);
+});
+
 test('what a client was told has failed is never committed, before or after', () => {
   const aborted = {
     kind: 'txn.aborted',
