@@ -18,10 +18,10 @@ import { settingsOf } from './settings.ts';
 import { MINUTE } from './time.ts';
 import type { Sentence } from './words/index.ts';
 
-/** What several texts say together. */
+/** A real cluster, as merged from all pasted texts. */
 export type ImportedCluster = ReturnType<typeof importCluster>;
 
-/** Labels that usually name a place, the widest first. */
+/** Store labels that commonly name a zone or a similar location, in order of preference. */
 const ZONE_LABELS = [
   'zone',
   'az',
@@ -32,13 +32,13 @@ const ZONE_LABELS = [
 ];
 const LOCAL_LABELS = ['rack', 'host', 'kubernetes.io/hostname'];
 
-/** How many voters most Regions have, by the list of all Regions or else by the counts of all stores. */
+/** Returns how many voters most Regions have, from the complete list of Regions, or else from the counts of all stores. */
 function usualVoters(regions: readonly Region[], tikv: readonly Store[], whole: ReadonlySet<Kind>) {
   if (whole.has('region')) return commonest(regions.map(({ voters }) => voters.length));
   return whole.has('store') ? countedVoters(tikv) : undefined;
 }
 
-/** Adds readings up. Of two reports of one thing the newer counts; where neither tells its age, the later one. */
+/** Merges the parsed texts into one cluster. Of two reports of the same thing, the newer wins; if neither has a time, the one pasted later. */
 export function importCluster(pasted: readonly Reading[], chosenLabel: string | null = null) {
   const { readings, members, details, isInvented } = joined(pasted);
   const all = <T>(of: (reading: Reading) => Iterable<T>): T[] => readings.flatMap((each) => [...of(each)]);
@@ -48,7 +48,7 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
   const regions = newestRegions(all((each) => each.regions));
   const holes = holesIn(regions);
   const whole = new Set(all((each) => each.whole));
-  // Ranges that join from the first key to the last are all there are, whatever the command was.
+  // If the Regions cover the key space without a hole, the list is complete, whichever command printed it.
   if (regions.length > 0 && holes.length === 0) whole.add('region');
   const config = new Map(all((each) => each.config));
   const versions = [
@@ -89,27 +89,27 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
     replicationMode,
     storeLimits: storeLimitsOf(readings, stores, config),
     kinds: new Set(all((each) => each.kinds)),
-    /** The newest heartbeat or log line: the "now" of all facts. */
+    /** The time of the newest heartbeat or log line, which all facts treat as "now". */
     nowMs: highest(times, (ms) => ms ?? 0) ?? null,
-    /** The newest time of any kind: it is at least so late, even where no text says when it was taken. */
+    /** The newest time of any kind in the texts: a lower bound on the current time, even if no text says when it was taken. */
     latestMs: highest([...times, ...stamps], (ms) => ms ?? 0) ?? null,
     stores: new Map(stores.map((store) => [store.id, store])),
-    /** Every report of a store: two of them give a rate. */
+    /** Every report of every store, also the older ones: two reports of a store give a rate. */
     reports,
-    /** All of PD's, or none where no text lists them all. */
+    /** All PD members; empty if no text lists them all. */
     members,
-    /** By Region: what tables say of it besides its replicas. */
+    /** What SQL tables say about each Region besides its replicas, by Region id. */
     details,
-    /** The stores are those of a layout, and the Regions are made up. */
+    /** True if the stores come from a topology file and the Regions are made up. */
     isInvented,
     assumed: all((each) => each.assumed),
     /** The stores that can hold voters. */
     tikv,
-    /** By name; '' has the stores without the label. */
+    /** The TiKV stores by zone name. The key '' holds the stores without the zone label. */
     zones,
-    /** By the name in lower case. */
+    /** Maps a zone's name in lower case to its original spelling. */
     zoneNames: new Map([...zones.keys()].map((name) => [name.toLowerCase(), name])),
-    /** In key order. */
+    /** The Regions, in key order. */
     regions,
     holes,
     checks: all((each) => each.checks),
@@ -147,7 +147,7 @@ export function importCluster(pasted: readonly Reading[], chosenLabel: string | 
   };
 }
 
-/** PD compares places without case. A zone is spelt as its first store spells it. */
+/** Groups stores by their value of `label`, ignoring case as PD does. Each zone takes the spelling of its first store. */
 export function zonesBy(label: string, stores: readonly Store[]): ReadonlyMap<string, readonly Store[]> {
   const nameOf = (store: Store): string => store.labels.get(label) ?? '';
   return new Map(
@@ -157,22 +157,28 @@ export function zonesBy(label: string, stores: readonly Store[]): ReadonlyMap<st
   );
 }
 
-/** How far the stores' counts may be from a whole number of replicas for each Region. */
+/** How far the replicas per Region, computed from the stores' counts, may be from a whole number. */
 export const COUNT_NOISE = 0.25;
 
-/** Each Region has one leader, so the counts of all stores tell it. Null where they cannot be right. */
+/** Returns the stores' total replicas divided by their total leaders, since each Region has one leader. Null if the counts cannot be right. */
 export function replicasPerRegion(stores: readonly Store[]): number | null {
   const each = sum(stores, ({ replicas }) => replicas ?? NaN) / sum(stores, ({ leaders }) => leaders ?? NaN);
   return each >= 1 && each <= stores.length ? each : null;
 }
 
-/** An even number is likelier three voters and a learner. */
+/**
+ * Returns 5 or 7 if the stores' counts show that many replicas per Region. An even number more likely includes a learner, such as three
+ * voters and one learner.
+ */
 function countedVoters(stores: readonly Store[]): number | undefined {
   const each = replicasPerRegion(stores) ?? 0;
   return [5, 7].find((voters) => Math.abs(each - voters) <= COUNT_NOISE);
 }
 
-/** Where ranges overlap, a split or merge came between two answers: the higher version holds. */
+/**
+ * Returns the newest report of each Region, in key order. If ranges overlap, a split or merge happened between two answers, and the higher
+ * version wins.
+ */
 function newestRegions(reports: readonly Region[]): Region[] {
   const sorted = bestOfEach(
     reports,
@@ -190,7 +196,7 @@ function newestRegions(reports: readonly Region[]): Region[] {
   return kept;
 }
 
-/** Regions that do not begin where the one before ends, and a last one that stops short. */
+/** Returns the Regions that do not begin where the previous one ends, and the last Region if it ends before the key space does. */
 function holesIn(regions: readonly Region[]): Region[] {
   return regions.filter(
     ({ start, end }, i) =>
@@ -202,14 +208,14 @@ function holesIn(regions: readonly Region[]): Region[] {
 
 export { isTiflash };
 
-/** Whether a store answers no more. PD calls one Offline whether it runs or not, and lists no tombstones unless asked. */
+/** True if a store no longer responds. PD calls a store Offline whether it runs or not, and lists no tombstones unless asked. */
 export function isDead(id: number, imported: ImportedCluster): boolean {
   const store = imported.stores.get(id);
   if (store === undefined) return imported.whole.has('store');
   return store.state === 'Offline' ? store.silentMs > MINUTE : store.state !== 'Up';
 }
 
-/** It has been silent for `max-store-down-time`, which PD does not say of a store that is Offline. */
+/** True if a store has been silent for `max-store-down-time`. PD does not report this for a store that is Offline. */
 export function isDown({ state, silentMs }: Store, { settings }: ImportedCluster): boolean {
   return state === 'Down' || (state === 'Offline' && silentMs > settings.storeDownMs);
 }
@@ -230,7 +236,10 @@ export function unplaced({ zoneLabel, zones, labels, tikv, isInvented }: Importe
 export const replicasOf = ({ voters, learners }: Region): readonly number[] =>
   learners.length === 0 ? voters : [...voters, ...learners];
 
-/** Without the whole list, PD is taken to run its default schedulers. */
+/**
+ * True if PD runs this scheduler and has not paused it. Without a complete list of schedulers, the scheduler is assumed to run, as PD's
+ * default ones do.
+ */
 export function runs(scheduler: string, imported: ImportedCluster): boolean {
   return (
     !imported.paused.includes(scheduler) &&
@@ -241,7 +250,7 @@ export function runs(scheduler: string, imported: ImportedCluster): boolean {
 export const linesOf = (kind: LogKind, imported: ImportedCluster): LogLine[] =>
   imported.logs.filter((line) => line.kind === kind);
 
-/** Of the lines of one kind, the newest for each value of these fields. */
+/** Returns the newest log line of one kind for each combination of values of the fields `names`. */
 export const newestLines = (kind: LogKind, names: readonly string[], imported: ImportedCluster): LogLine[] =>
   bestOfEach(
     linesOf(kind, imported),
@@ -249,7 +258,7 @@ export const newestLines = (kind: LogKind, names: readonly string[], imported: I
     ({ atMs }) => atMs ?? 0,
   );
 
-/** Of the lines of one kind, the newest about each Region. */
+/** Returns the newest log line of one kind for each Region, by Region id. */
 export function linesByRegion(kind: LogKind, imported: ImportedCluster): Map<number, LogLine> {
   const lines = new Map(linesOf(kind, imported).map((line) => [Number(line.fields['regionid']), line]));
   lines.delete(Number.NaN);

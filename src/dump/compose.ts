@@ -8,7 +8,7 @@ export interface StoreSketch {
   readonly id: number;
   readonly labels?: Readonly<Record<string, string>>;
   readonly state?: string;
-  /** In place of what is counted from the Regions. */
+  /** Fields of the store's status, which override those counted from the Regions. */
   readonly status?: object;
 }
 
@@ -16,7 +16,7 @@ export type RegionSketch = Pick<Region, 'id' | 'voters'> & Partial<Region>;
 
 export interface Sketch {
   readonly stores: readonly StoreSketch[];
-  /** In key order; each ends where the next begins, unless it says otherwise. */
+  /** The Regions in key order. A Region without its own `end` ends where the next begins. */
   readonly regions: readonly RegionSketch[];
 }
 
@@ -27,7 +27,7 @@ export function encoded(hex: string): string {
     : hex.padEnd(16, '0') + (0xf7 + hex.length / 2).toString(16);
 }
 
-/** Where a table of TiDB begins, or a row of it. */
+/** Returns the encoded key of a TiDB table's row, or of the table's start if `row` is 0. */
 export function rowKey(table: number, row = 0): string {
   const signed = (value: number): string => `8${value.toString(16).padStart(15, '0')}`;
   return encoded(`74${signed(table)}${row === 0 ? '' : `5f72${signed(row)}`}`);
@@ -85,7 +85,7 @@ export function regionText({ regions }: Pick<Sketch, 'regions'>, command = 'regi
   return answerText(command, { count: list.length, regions: list });
 }
 
-/** Nine stores in three zones, with skewed leaders and load. One Region in fifty has two voters in one zone. */
+/** Returns a random cluster of nine stores in three zones, with skewed leaders and load. One Region in fifty has two voters in one zone. */
 export function randomSketch(count: number, seed: number): Sketch {
   const rng = Rng.fromSeed(seed);
   const skewed = (): number => Math.min(rng.below(3), rng.below(4));

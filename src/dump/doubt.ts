@@ -6,12 +6,15 @@ import { idsOf } from './lists.ts';
 import type { Region } from './read/reading.ts';
 import type { Sentence } from './words/index.ts';
 
-/** A move adds one replica for a while, and PD moves few Regions at a time: fewer than this share. */
+/** An upper bound on the share of Regions that PD is moving at one time. Each of those Regions has one extra replica for a while. */
 export const MOVING_SHARE = 0.05;
 
 const known = new WeakMap<ImportedCluster, Sentence | false>();
 
-/** What in the texts points to placement rules that they do not give, with the command that would. False when nothing does. */
+/**
+ * Returns a warning if the texts hint at placement rules that were not pasted, with the command that prints the rules. False if there is no
+ * such hint.
+ */
 export function doubtOf(imported: ImportedCluster): Sentence | false {
   const doubt = known.get(imported) ?? findDoubt(imported);
   known.set(imported, doubt);
@@ -33,7 +36,7 @@ function findDoubt(imported: ImportedCluster): Sentence | false {
   const settled = regions.filter(
     ({ outgoing, pending, down }) => outgoing.length + pending.length + down.length === 0,
   );
-  // Too few voters are a fault as likely as a rule, unless what is left is a sound group.
+  // Too few voters may as well be a fault as a rule, so they count only if at least three remain and at least two are missing.
   const other = settled.filter(
     ({ voters: { length } }) => length > maxReplicas || (length >= 3 && length <= maxReplicas - 2),
   );

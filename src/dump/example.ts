@@ -1,7 +1,7 @@
 import { answerText, regionText, rowKey, storeText } from './compose.ts';
 import type { Sketch } from './compose.ts';
 
-/** A small cluster with one of each common trouble. */
+/** A small example cluster with one of each common problem. */
 export const EXAMPLE: Sketch = {
   stores: ['east', 'east', 'north', 'north', 'west', 'west'].map((zone, i) => ({
     id: i + 1,

@@ -211,7 +211,8 @@ const CASES: (readonly [name: string, text: string, ...answers: string[]])[] = [
   ['prose', 'why is it slow?', 'nothing recognised'],
 ];
 
-// Real texts are not part of the project. Model-labelled phrases of their answers are, by the SHA-256 of the text.
+// Real operators' texts are not part of the project. Model-labelled phrases that the answers to them must contain are, keyed by the SHA-256
+// of the text.
 const known: Readonly<Record<string, string[]>> = realAnswers;
 const folder = process.env['OPERATOR_SAMPLES'];
 if (folder !== undefined)
@@ -263,7 +264,7 @@ describe.each(CASES)('%s', (_, text, ...answers) => {
         start ? [start, decoded(start), `"${describeKey(start)}"`] : [],
       ),
       ...[...text.matchAll(/(?:changefeed=|"id": "|-c |:\/\/)([^\s"\]]+)/g)].map(([, name = '']) => name),
-      // Every document numbers its zones and tables so, whatever the real ones are called.
+      // Every scenario names its zones and tables like this, whatever the real ones are called, so these names are no leak.
     ].filter((secret) => !/^(az-\d|"t\d\d?"|)$/.test(secret));
     expect(secrets.length).toBeGreaterThan(20);
     expect(secrets.filter((secret) => carried.includes(secret.toLowerCase()))).toEqual([]);

@@ -9,19 +9,19 @@ import { bestOfEach } from './lists.ts';
 import type { Region, Store } from './read/reading.ts';
 import { silentOf } from './voting.ts';
 
-/** The Regions of a dump, measured against its placement rules. */
+/** Fits the Regions of an imported cluster to its placement rules. */
 
 export interface StoreReplica extends Replica {
   readonly id: number;
 }
 
-/** Fitting tries subsets, and no real Region has more. */
+/** The most replicas of a Region that is fitted to the rules. Fitting tries subsets of the replicas, and no real Region has more. */
 const REPLICAS_MAX = 12;
 
 const labelsOf = new WeakMap<Store, Labels>();
 const fitsOf = new WeakMap<ImportedCluster, Map<string, RegionFit<StoreReplica> | null>>();
 
-/** A store as the functions of `model/placement` take it. */
+/** Returns a store's id and labels in the form that the functions of `model/placement` take. */
 export function labelled(id: number, imported: ImportedCluster): Labelled & { readonly id: number } {
   const store = imported.stores.get(id);
   if (store === undefined) return { id, labels: {} };
@@ -31,22 +31,22 @@ export function labelled(id: number, imported: ImportedCluster): Labelled & { re
 }
 
 /**
- * Empty where they cannot be told: the Region has no keys and the rules differ by range, or it lies across the bound of a rule.
- * Where the rules were not pasted, its learners on TiFlash show how many TiDB has asked for.
+ * Returns the placement rules of a Region. Empty if they cannot be determined: the Region has no keys and the rules differ by range, or it
+ * spans a rule's boundary. If the rules were not pasted, the Region's learners on TiFlash show how many TiDB has asked for.
  */
 export function rulesOfRegion(region: Region, imported: ImportedCluster): readonly PlacementRule[] {
   const rules = rulesFor(imported.ruleList, { startKey: region.start ?? '', endKey: region.end ?? '' });
   if (imported.hasRules || rules.length === 0 || rules.some(({ group }) => group === 'tiflash')) return rules;
   const learners = region.learners.filter((id) => isTiflash(imported.stores.get(id)));
   if (learners.length === 0) return rules;
-  // A learner that is still catching up beside one that leaves is its replacement.
+  // A learner that is still catching up, beside a learner on an Offline store, is that learner's replacement.
   const isMoving =
     learners.some((id) => imported.stores.get(id)?.state === 'Offline') &&
     learners.some((id) => imported.stores.get(id)?.state === 'Up' && region.pending.includes(id));
   return [...rules, tiflashRule(learners.length - Number(isMoving))];
 }
 
-/** The same for rules that differ only in name and range. */
+/** Returns a key that is equal for placement rules that differ only in name and range. */
 export function shapeOf({
   role,
   count,
@@ -57,7 +57,7 @@ export function shapeOf({
   return JSON.stringify([role, count, constraints, locationLabels, isolationLevel]);
 }
 
-/** The sets of rules that hold somewhere, each once. */
+/** Returns each distinct set of placement rules that applies to some key range. */
 export function ruleSetsOf({ ruleList }: ImportedCluster): (readonly PlacementRule[])[] {
   return bestOfEach(
     ruleList.map(({ rules }) => rules).toReversed(),
@@ -72,8 +72,8 @@ export function tiflashRule(count: number): PlacementRule {
 }
 
 /**
- * Gives the fit of a Region; null where its rules are not known, or the labels of a store that they ask about. Regions that
- * lie alike share one result.
+ * Returns a function that fits a Region to its placement rules. The fit is null if the rules are unknown, or the labels of a store that
+ * they refer to. Regions with the same placement share one result.
  */
 export function fitter(imported: ImportedCluster): (region: Region) => RegionFit<StoreReplica> | null {
   const known = fitsOf.get(imported) ?? new Map<string, RegionFit<StoreReplica> | null>();

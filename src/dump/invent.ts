@@ -8,11 +8,14 @@ import { rulesOf } from './placement.ts';
 import type { Reading, Region, Store } from './read/reading.ts';
 import { settingsOf } from './settings.ts';
 
-/** Enough that each way in which PD may place a Region is likely to occur. */
+/** Invented Regions per store: enough that each way in which PD may place a Region is likely to occur. */
 const REGIONS_A_STORE = 10;
 const REGIONS_MIN = 60;
 
-/** Regions for stores that do not exist yet: each on the emptiest stores that the rules allow, as PD places them in the long run. */
+/**
+ * Makes up Regions for stores that do not exist yet. Each Region goes on the emptiest stores that the rules allow, as PD places them in the
+ * long run.
+ */
 export function inventedRegions(readings: readonly Reading[], stores: readonly Store[]): Region[] {
   const version = readings.findLast((each) => each.version !== '')?.version ?? '';
   const settings = settingsOf(new Map(readings.flatMap(({ config }) => [...config])), version, 3);
@@ -24,7 +27,7 @@ export function inventedRegions(readings: readonly Reading[], stores: readonly S
   const [replicas, leaders] = [new Map<number, number>(), new Map<number, number>()];
   const regions: Region[] = [];
   for (let i = 0; i < count; i++) {
-    // Chance decides between stores that are nearly as full, or the same ones would always meet.
+    // Stores that are nearly equally full are ordered at random, or the same stores would always share Regions.
     const order = sites
       .map((site) => ({ site, load: 100 * (replicas.get(site.id) ?? 0) + rng.below(300) }))
       .sort((a, b) => a.load - b.load);

@@ -5,13 +5,16 @@ import type { Extent, Kind, Reading, Region, RegionDetail, Server, Store } from 
 import { someVoter } from './read/regions.ts';
 import { countTooFewLeaders } from './unreported.ts';
 
-/** Texts that each hold a part of a store or a Region are put together here: by id, and servers by address. */
+/** Merges texts that each describe part of a store or a Region. Stores and Regions are matched by id, and servers by address. */
 
-/** `10.0.0.1` of `10.0.0.1:20160`. */
+/** Returns the host of an address, such as `10.0.0.1` for `10.0.0.1:20160`. */
 export const machineOf = ({ address }: Pick<Store, 'address'>): string =>
   address.replace(/:\d+$/, '').toLowerCase();
 
-/** The newest report of each store, or the last. What it lacks is taken from the others; figures only if they are not known to be older. */
+/**
+ * Returns the newest report of each store, or the last one pasted. Missing fields are filled from the other reports; sizes and counts only
+ * from reports that are not known to be older.
+ */
 export function newestStores<S extends Store>(reports: readonly S[], keyOf: (store: S) => unknown): S[] {
   return [...groupBy(reports, keyOf).values()].map((group) =>
     group
@@ -50,7 +53,7 @@ function figuresOf(store: Store, fallback: Store) {
   };
 }
 
-/** These name no store and no Region by its id, so numbers may be given out beside them. */
+/** The kinds of text that name no store and no Region by id, so that ids can be made up without colliding. */
 const WITHOUT_IDS: readonly Kind[] = [
   'layout',
   'config',
@@ -60,13 +63,16 @@ const WITHOUT_IDS: readonly Kind[] = [
   'replication-mode',
 ];
 
-/** A file that names no labels gets a PD that isolates nothing. */
+/** The PD settings for a topology file that gives none: no isolation, and three replicas. */
 const LAYOUT_DEFAULTS = [
   ['location-labels', ''],
   ['max-replicas', '3'],
 ] as const;
 
-/** The readings between two more: the first has what any other text overrides, the last what was put together. */
+/**
+ * Returns the pasted readings with two more around them: the first holds what any pasted text overrides, and the last holds what was merged
+ * from several texts.
+ */
 export function joined(pasted: readonly Reading[]) {
   const [first, last] = [emptyReading(''), emptyReading('')];
   const { members, servers, extent } = serversOf(pasted);
@@ -126,7 +132,7 @@ function matchServers(servers: readonly Server[], listed: readonly Store[], mayN
   const matched: Store[] = [];
   const others: Server[] = [];
   for (const server of servers) {
-    // A machine's earlier stores had the same address.
+    // Earlier stores on the same machine had the same address, so take the newest store that is no tombstone.
     const store = highest(
       listed.filter((each) => isAt(each, server)),
       ({ id, state }) => (state === 'Tombstone' ? 0 : id),
@@ -148,19 +154,22 @@ function matchServers(servers: readonly Server[], listed: readonly Store[], mayN
   return { matched, numbered, unmatched, isCovered: servers.length > 0 && covers && unmatched.length === 0 };
 }
 
-/** Whether all stores are there: the better of what the list of servers and the list of stores say. */
+/** Returns whether the stores are complete: the more confident of what the list of servers and the list of stores say. */
 function areAllStores(ofServers: Extent, isListLikely: boolean): Extent {
   return ofServers === 'part' && isListLikely ? 'likely' : ofServers;
 }
 
 export function isAt(store: Store, server: Pick<Server, 'address' | 'ports'>): boolean {
   const { address } = store;
-  // A pod's name begins its address.
+  // In Kubernetes, a store's address starts with its pod's name.
   if (address === server.address || address.startsWith(`${server.address}.`)) return true;
   return server.ports.some((port) => address.endsWith(`:${port}`)) && machineOf(store) === machineOf(server);
 }
 
-/** The last list of all says which servers there are; a list of what runs counts before a file. The others add what it lacks. */
+/**
+ * Merges the lists of servers. The last complete list decides which servers exist, and a list of running servers wins over a topology file.
+ * The other lists fill in missing fields.
+ */
 function serversOf(pasted: readonly Reading[]) {
   const lists = pasted
     .flatMap(({ serverLists }) => serverLists)
@@ -192,10 +201,10 @@ function serversOf(pasted: readonly Reading[]) {
   };
 }
 
-/** Regions split and merge between two queries. */
+/** The share by which a list of Regions may fall short of the stores' counts, because Regions split and merge between two queries. */
 const COUNT_SLACK = 0.02;
 
-/** Whether a list without keys has all Regions: the stores count them too. */
+/** Returns whether a list of Regions without keys is complete, by comparing it with the stores' counts. */
 function areAll(regions: readonly Region[], stores: readonly Store[]): Extent {
   const tikv = stores.filter((store) => store.state !== 'Tombstone' && !isTiflash(store));
   const agrees = (listed: number, counted: number) =>
@@ -222,7 +231,7 @@ function mergedDetails(details: readonly RegionDetail[]): ReadonlyMap<number, Re
   return merged;
 }
 
-/** Regions of a table or of jq, with their sizes and keys from other tables, and their learners by the kind of store. */
+/** Completes Regions from a SQL table or from jq: sizes and keys come from other tables, and replicas on TiFlash become learners. */
 function completed(
   regions: readonly Region[],
   details: ReadonlyMap<number, RegionDetail>,
@@ -230,7 +239,7 @@ function completed(
   isWhole: boolean,
 ): Region[] {
   const tiflash = new Set(stores.filter(isTiflash).map(({ id }) => id));
-  // Keys for some of all Regions would look like holes between them.
+  // In a complete list, keys for only some Regions would look like holes between them.
   const takesKeys = !isWhole || regions.every(({ id, start }) => (details.get(id)?.start ?? start) !== null);
   return regions.map((region) => {
     const {

@@ -1,9 +1,9 @@
-/** Keys as PD prints them. They stay hexadecimal text here, in lower case: that sorts as the bytes do. */
+/** Reads keys as PD prints them. Keys are kept as lower-case hexadecimal text, which sorts as the bytes do. */
 
 const GROUP = 16;
 const ESCAPES: Readonly<Record<string, number>> = { a: 7, b: 8, t: 9, n: 10, v: 11, f: 12, r: 13 };
 
-/** Hexadecimal, or Go's escapes as up to v2.1; null when it is neither. */
+/** Parses a key in hexadecimal, or in Go's escapes as printed up to v2.1. Null if the text is neither. */
 export function readKey(text: string): string | null {
   if (text.length % 2 === 0 && /^[\da-f]*$/i.test(text)) return text.toLowerCase();
   if (!text.includes('\\')) return null;
@@ -16,7 +16,7 @@ export function readKey(text: string): string | null {
   });
 }
 
-/** What a memcomparable key stands for, without a timestamp behind it; the key itself where it is none. */
+/** Decodes a memcomparable key and drops any timestamp after it. Returns the key unchanged if it is not memcomparable. */
 export function decoded(key: string): string {
   let out = '';
   for (let i = 0; i + GROUP < key.length; i += GROUP + 2) {
@@ -28,19 +28,19 @@ export function decoded(key: string): string {
   return key;
 }
 
-/** Its letters; null when one of them is not visible. */
+/** Converts hexadecimal bytes to ASCII text; null if any byte is not a visible character. */
 export function printable(hex: string): string | null {
   const text = hex.replaceAll(/../g, (byte) => String.fromCharCode(Number.parseInt(byte, 16)));
   return /^[!-~]+$/.test(text) ? text : null;
 }
 
 export interface TableKey {
-  /** Of API V2, in hexadecimal; '' without one. */
+  /** The API V2 keyspace, in hexadecimal; '' if the key has none. */
   readonly keyspace: string;
   readonly table: number;
   /** What follows the table's id: `_r` and a row, or `_i` and an index. */
   readonly rest: string;
-  /** The row, where it is a whole number of a safe size. */
+  /** The row id; null unless the key has an integer row id of a safe size. */
   readonly row: number | null;
 }
 
@@ -58,13 +58,13 @@ export function tableKey(userKey: string): TableKey | null {
   };
 }
 
-/** The same for two keys of one table; '' outside of tables. */
+/** Returns an id of the key's table, equal for all keys of one table; '' for a key outside of tables. */
 export function tableOf(key: string): string {
   const found = tableKey(decoded(key));
   return found === null ? '' : `${found.keyspace}/${found.table}`;
 }
 
-/** For people: `t60_r120000`, as TiDB writes it. */
+/** Formats a key for display as TiDB does, such as `t60_r120000`. */
 export function describeKey(key: string): string {
   const userKey = decoded(key);
   const found = tableKey(userKey);

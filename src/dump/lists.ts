@@ -1,4 +1,4 @@
-/** Folds over lists that may be too long to spread into arguments. */
+/** Helpers for lists that may be too long to spread into a function's arguments. */
 
 export function sum<T>(items: readonly T[], of: (item: T) => number): number {
   return items.reduce((total, item) => total + of(item), 0);
@@ -21,7 +21,7 @@ export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K
   return groups;
 }
 
-/** Of the items with one key, the last with the highest value. */
+/** Returns the item with the highest value for each key. Of equal items, the last wins. */
 export function bestOfEach<T>(
   items: readonly T[],
   keyOf: (item: T) => unknown,
@@ -36,7 +36,7 @@ export function commonest<T>(values: readonly T[]): T | undefined {
   return highest([...groupBy(values, (value) => value).values()], ({ length }) => length)?.[0];
 }
 
-/** The items that have all these figures. */
+/** Returns the items in which none of the named fields is null. */
 export function knowing<T, K extends keyof T>(items: readonly T[], ...names: K[]) {
   return items.filter((item): item is T & Record<K, number> => names.every((name) => item[name] !== null));
 }

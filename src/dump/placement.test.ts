@@ -11,7 +11,7 @@ const USUAL = { group_id: 'pd', id: 'default', start_key: '', end_key: '', role:
 const RANGE = { start_key: rowKey(108).toUpperCase(), end_key: rowKey(110) };
 const CLUSTER = storeText(EXAMPLE) + regionText(EXAMPLE);
 
-/** The rules of a Region outside of `RANGE`, and of one inside. */
+/** Returns the names of the rules of one Region outside of `RANGE`, and of one inside. */
 function inForce(...texts: string[]): string[] {
   const imported = importedFrom(CLUSTER, ...texts);
   return imported.regions

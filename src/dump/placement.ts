@@ -8,22 +8,22 @@ import type { Settings } from './settings.ts';
 import { LIFTED } from './store-limit.ts';
 import { durationMs, MINUTE } from './time.ts';
 
-/** Writes are acknowledged only when both sites have them (pd: pkg/replication/replication_mode.go). */
+/** The settings of DR Auto-Sync, in which writes are acknowledged only when both sites have them (pd: pkg/replication/replication_mode.go). */
 export interface DrAutoSync {
-  /** The label that names a site; like the sites, '' where the texts show only that the mode is on. */
+  /** The store label that names a site. Like `primary` and `dr`, it is '' if the texts show only that the mode is on. */
   readonly labelKey: string;
   readonly primary: string;
   readonly dr: string;
   /** How long writes wait for a lost site before PD lets them go on without it. */
   readonly waitStoreMs: number;
-  /** `sync`, `async_wait`, `async` or `sync_recover`; '' where it was not pasted. */
+  /** The replication state: `sync`, `async_wait`, `async` or `sync_recover`; '' if it was not pasted. */
   readonly state: string;
 }
 
-/** Replicas a minute, of a store that was given no limit (pd: pkg/schedule/config/config.go). */
+/** PD's default store limit for TiKV, in replicas per minute (pd: pkg/schedule/config/config.go). */
 const TIKV_LIMIT = 15;
 const TIFLASH_LIMIT = 30;
-/** The groups that TiDB makes, whose order a list of rules leaves out (tidb: pkg/ddl/placement/common.go). */
+/** Matches the rule groups that TiDB creates, whose order a list of rules leaves out (tidb: pkg/ddl/placement/common.go). */
 const TIDB_GROUP = /^TiDB_(?:DDL_|GLOBAL|META)/;
 const GROUP_INDEX = new Map([
   ['TiDB_GLOBAL', 20],
@@ -35,7 +35,7 @@ const TABLE_INDEX = 40;
 const lastOfEach = <T>(items: readonly T[], keyOf: (item: T) => string): T[] =>
   bestOfEach(items, keyOf, () => 0);
 
-/** The rules that PD goes by. They carry no age, so a later list of all rules replaces what was pasted before it. */
+/** Returns the placement rules that PD applies. Rules carry no time, so a later list of all rules replaces those pasted before it. */
 export function rulesOf(readings: readonly Reading[], settings: Settings) {
   const from = readings.findLastIndex(({ whole }) => whole.has('rules'));
   const pasted = lastOfEach(
@@ -48,7 +48,7 @@ export function rulesOf(readings: readonly Reading[], settings: Settings) {
   );
   const others = unique(pasted.map(groupOf)).filter((group) => !given.some(({ id }) => id === group));
   const ruleGroups = [...given, ...others.map((id) => usualGroup(id, pasted))];
-  // PD refuses rules that leave a range without a voter, so such a list is a part.
+  // PD refuses rules that leave a range without a voter, so a list that does so must be incomplete.
   const hasRules =
     from >= 0 &&
     buildRuleList(pasted, ruleGroups).every(({ rules }) =>
@@ -58,14 +58,17 @@ export function rulesOf(readings: readonly Reading[], settings: Settings) {
   const usual = defaultRule(maxReplicas, { locationLabels: locationLabels.filter(Boolean), isolationLevel });
   const rules = hasRules || pasted.some(isDefaultRule) ? pasted : [usual, ...pasted];
   return {
-    /** With PD's default rule, unless it or all rules were pasted. Keys are hexadecimal, as those of Regions. */
+    /**
+     * The placement rules. PD's default rule is added, unless that rule or all rules were pasted. Keys are hexadecimal, like those of
+     * Regions.
+     */
     rules,
     ruleGroups,
     /** The rules in force, by range. */
     ruleList: buildRuleList(rules, ruleGroups),
-    /** Whether all rules were pasted. */
+    /** True if all placement rules were pasted. */
     hasRules,
-    /** Groups of which the texts do not say whether they override others. */
+    /** The rule groups for which the texts do not say whether they override other groups. */
     unknownGroups: readings.some(({ whole }) => whole.has('rule-groups'))
       ? []
       : others.filter((id) => id !== 'pd' && id !== 'tiflash' && !TIDB_GROUP.test(id)),
@@ -76,21 +79,21 @@ export function rulesOf(readings: readonly Reading[], settings: Settings) {
   };
 }
 
-/** The group of a partition has the higher index of its rules. */
+/** Infers a rule group that was not pasted. The group of a TiDB partition takes the index of its rules, which is higher than a table's. */
 function usualGroup(id: string, rules: readonly PlacementRule[]): RuleGroup {
   const override = TIDB_GROUP.test(id);
   const own = rules.find((rule) => groupOf(rule) === id)?.index ?? 0;
   return { id, index: GROUP_INDEX.get(id) ?? (override ? Math.max(TABLE_INDEX, own) : 0), override };
 }
 
-/** A limit for each of the stores. Where none was pasted it is PD's default, and an Offline store's `remove-peer` is lifted. */
+/** Returns each store's limits. A store without a pasted limit gets PD's default, with `remove-peer` lifted if the store is Offline. */
 export function storeLimitsOf(
   readings: readonly Reading[],
   stores: readonly Store[],
   config: ReadonlyMap<string, string>,
 ): ReadonlyMap<number, StoreLimit & { readonly isPasted: boolean }> {
   const pasted = new Map(readings.flatMap(({ placement }) => [...placement.limits]));
-  // Up to v4.0.1 one setting holds for all stores.
+  // Up to v4.0.1, one setting gives the limit of all stores.
   const rate = numberOf(config.get('store-balance-rate')) || null;
   return new Map(
     stores.map((store) => {
@@ -103,7 +106,7 @@ export function storeLimitsOf(
   );
 }
 
-/** Null in the usual mode, in which a majority of voters is enough. */
+/** Returns the settings of DR Auto-Sync; null in the default replication mode, in which a majority of voters is enough. */
 export function replicationModeOf(readings: readonly Reading[]): DrAutoSync | null {
   const mode = new Map(readings.flatMap(({ placement }) => [...placement.mode]));
   if (mode.get('mode') !== 'dr-auto-sync') return null;

@@ -6,11 +6,11 @@ import { labelled } from './fit.ts';
 import type { Store } from './read/reading.ts';
 import type { Settings } from './settings.ts';
 
-/** Which stores take replicas. Facts and plans both ask here, so that they cannot disagree. */
+/** Decides which stores can take replicas. Facts and plans both use this file, so that they cannot disagree. */
 
 const ENOUGH_MIB = 8 * 1_024;
 
-/** Null where the texts do not tell. Without `used_size`, all files on the disk count as the store's own. */
+/** Returns a store's disk; null if the texts do not give its capacity. Without `used_size`, all files on the disk count as the store's own. */
 export function diskOf(id: number, imported: ImportedCluster): Disk | null {
   const { capacity = 0, available = 0, used = null } = imported.stores.get(id) ?? {};
   if (capacity === 0) return null;
@@ -18,7 +18,10 @@ export function diskOf(id: number, imported: ImportedCluster): Disk | null {
   return { capacityMib: capacity / MIB, availableMib: available / MIB, usedMib };
 }
 
-/** By the free share alone: on a small disk, even an empty store has a huge score (pd: pkg/core/store.go, IsLowSpace). */
+/**
+ * True if PD considers a store low on space. This goes by the free share of the disk and not by the score: on a small disk, even an empty
+ * store has a huge score (pd: pkg/core/store.go, IsLowSpace).
+ */
 export function isLowOnSpace(disk: Disk | null, replicas: number, settings: Settings): boolean {
   if (disk === null || (replicas < settings.fewReplicas && disk.availableMib > ENOUGH_MIB)) return false;
   return disk.availableMib < disk.capacityMib * (1 - settings.lowSpaceRatio);
@@ -28,7 +31,7 @@ export function isFull({ id, replicas }: Store, imported: ImportedCluster): bool
   return isLowOnSpace(diskOf(id, imported), replicas ?? Infinity, imported.settings);
 }
 
-/** PD may send it replicas while it has room. It waits for a store that is only Disconnected. */
+/** True if PD may send replicas to the store while it has room. That includes a store that is only Disconnected, for which PD waits. */
 export function isTarget({ id, state }: Store, imported: ImportedCluster): boolean {
   return (state === 'Up' || state === 'Disconnected') && !isSpecialUse(labelled(id, imported));
 }

@@ -1,10 +1,13 @@
 import { numberOf } from './read/json.ts';
 import { durationMs, HOUR, MINUTE } from './time.ts';
 
-/** PD's settings: as `config show` has them, else the defaults of the version. */
+/** PD's settings, from `config show` or else the defaults of the cluster's version. */
 export type Settings = ReturnType<typeof settingsOf>;
 
-/** `voters`: what most Regions have. */
+/**
+ * Returns PD's settings from the pasted config and the version's defaults. `voters` is how many voters most Regions have, and is the
+ * default for `max-replicas`.
+ */
 export function settingsOf(config: ReadonlyMap<string, string>, version: string, voters: number) {
   const figure = (name: string, usual: number): number => numberOf(config.get(name)) ?? usual;
   const flag = (name: string, usual: boolean): boolean =>
@@ -21,7 +24,7 @@ export function settingsOf(config: ReadonlyMap<string, string>, version: string,
     usesRules: flag('enable-placement-rules', true),
     mergeMib,
     mergeKeys: figure('max-merge-region-keys', 0) || mergeMib * KEYS_PER_MIB,
-    // TiKV's, and in no answer of PD. It grew in the release in which the merge size did.
+    // The split size is a setting of TiKV, so no output of PD has it. Its default grew in the same release as that of the merge size.
     splitMib: version === '' && mergeMib <= 20 ? 96 : defaults.splitMib,
     crossTableMerge:
       flag('enable-cross-table-merge', defaults.crossTableMerge) ||
@@ -31,23 +34,23 @@ export function settingsOf(config: ReadonlyMap<string, string>, version: string,
     storeDownMs: durationMs(config.get('max-store-down-time')) ?? 30 * MINUTE,
     lowSpaceRatio: figure('low-space-ratio', 0.8),
     highSpaceRatio: figure('high-space-ratio', 0.7),
-    // A cluster that was upgraded from v4 has an empty string here, which PD takes for v1.
+    // A cluster that was upgraded from v4 has an empty score formula, which PD treats as v1.
     scoreFormula:
       (config.get('region-score-formula-version') ?? defaults.scoreFormula) === 'v2'
         ? ('v2' as const)
         : ('v1' as const),
     isHalted: flag('halt-scheduling', false),
-    /** Switches of the replica checker, which runs in place of the rule checker where placement rules are off. */
+    /** The switches of the replica checker that are off. That checker replaces the rule checker if placement rules are disabled. */
     repairsOff: flag('enable-placement-rules', true)
       ? []
       : Object.values(REPAIR_SWITCHES).filter((name) => !flag(name, true)),
-    /** Whether `store delete` is refused where too few stores would be left. */
+    /** True if PD refuses a `store delete` that would leave too few stores. */
     guardsDelete: defaults.guardsDelete,
-    /** A store with fewer replicas is not full while it has 8 GiB free. */
+    /** A store with fewer replicas than this is not full as long as it has 8 GiB free. */
     fewReplicas: defaults.fewReplicas,
     maxSnapshots: figure('max-snapshot-count', defaults.maxSnapshots),
     maxPendingPeers: figure('max-pending-peer-count', defaults.maxPendingPeers),
-    /** With `v2`, the speed of snapshots sets the pace, and store limits do not count. */
+    /** False with `store-limit-version` v2, in which the speed of snapshots sets the pace and store limits do not apply. */
     usesStoreLimits: config.get('store-limit-version') !== 'v2',
     tolerantSizeRatio: figure('tolerant-size-ratio', 0),
     leadersBySize: (config.get('leader-schedule-policy') ?? defaults.leaderPolicy) === 'size',
@@ -69,7 +72,7 @@ const REPAIR_SWITCHES = {
 
 export type Repair = keyof typeof REPAIR_SWITCHES;
 
-/** The setting that keeps PD from this kind of repair, with its value; null if none does (pd: pkg/schedule/checker). */
+/** Returns the name and value of the setting that prevents this kind of repair; null if none does (pd: pkg/schedule/checker). */
 export function settingAgainst(
   repair: Repair,
   settings: Settings,
@@ -79,7 +82,7 @@ export function settingAgainst(
   return settings.repairsOff.includes(REPAIR_SWITCHES[repair]) ? [REPAIR_SWITCHES[repair], 'false'] : null;
 }
 
-/** The newest first. */
+/** The value of `fewReplicas` from each PD version on, the newest version first. */
 const FEW_REPLICAS = [
   { major: 7, minor: 0, replicas: 100 },
   { major: 6, minor: 2, replicas: 50 },
@@ -103,5 +106,5 @@ function defaultsOf(version: string) {
   };
 }
 
-/** PD and TiKV derive limits on keys from limits on size. */
+/** The keys per MiB with which PD and TiKV derive limits on keys from limits on size. */
 export const KEYS_PER_MIB = 10_000;

@@ -18,10 +18,13 @@ export function removalCostOf(mib: number, isDown: boolean): number {
   return costOf(isDown ? Math.min(mib, SMALL_MIB) : mib);
 }
 
-/** What `store delete` sets the store's `remove-peer` limit to. PD takes a limit of 0 for the same. */
+/** The value of a store limit that is lifted, as `store delete` sets it for `remove-peer`. PD treats a limit of 0 the same way. */
 export const LIFTED = 100_000_000;
 
-/** The least time in which stores with these limits, each a minute, move so much. A store saves up a second's worth, and at least one Region. */
+/**
+ * Returns the minimum time in which stores with these per-minute limits move replicas of the total `cost`. Each store starts with one
+ * second's worth of tokens, and at least one Region's.
+ */
 export function limitedMs(cost: number, limits: readonly number[]): number {
   if (limits.length === 0 || limits.some((limit) => limit >= LIFTED)) return 0;
   const savedUp = sum(limits, (limit) => Math.max(1, limit / 60));

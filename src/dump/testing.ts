@@ -8,7 +8,7 @@ import { readText } from './read/text.ts';
 import { english } from './words/index.ts';
 import type { Sentence } from './words/index.ts';
 
-/** Invented texts in the forms of the real tools. Tests only. */
+/** Invented texts in the formats of the real tools. For tests only. */
 
 export const importedFrom = (...texts: string[]): ImportedCluster =>
   importCluster(texts.map((text) => readText('text', text)));
@@ -22,16 +22,16 @@ export function sentencesOf(imported: ImportedCluster): Sentence[] {
   ];
 }
 
-/** All that is said of the texts, as the page shows it. */
+/** Returns all sentences about the texts in one English string, as the page shows them. */
 export const answerTo = (...texts: string[]): string =>
   sentencesOf(importedFrom(...texts))
     .map((sentence) => put(sentence, english).replaceAll('`', ''))
     .join(' ');
 
-/** 2025-03-04 10:00:00 UTC, as in `storeText`. */
+/** The current time in tests, in seconds: 2025-03-04 10:00:00 UTC, as in `storeText`. */
 export const NOW_S = 1_741_082_400;
 
-/** The timestamp of so many seconds before now. */
+/** Returns PD's timestamp for `agoS` seconds before `NOW_S`. */
 export const tso = (agoS: number, logical = 0): string =>
   `${(NOW_S - agoS) * 262_144}${String(logical).padStart(3, '0')}`;
 
@@ -46,7 +46,10 @@ export function logLine(
   return `[2025/03/04 ${time}.000 +08:00] [WARN] [file.go:12] ["${message}"] ${rest.join(' ')}\n`;
 }
 
-/** Ages in seconds; `stages` are those of puller-ingress, puller-egress and sorter-egress. */
+/**
+ * Returns a `slow table` log line. All arguments are ages in seconds; `stages` has those of puller-ingress, puller-egress and
+ * sorter-egress.
+ */
 export function slowTableLine(checkpoint: number, resolved: number, stages: readonly number[] = []): string {
   const names = ['puller-ingress', 'puller-egress', 'sorter-egress'];
   return logLine('schedulerv3: slow table', {
@@ -83,7 +86,7 @@ export const changefeedText = (
 }
 `;
 
-/** Stores 1, 2, 3 … with 900 replicas each, and these figures. */
+/** Returns the output of `store` for stores 1, 2, 3 …, with 900 replicas each and the given status fields. */
 export const storesWith = (
   ...figures: { readonly state?: string; readonly [name: string]: unknown }[]
 ): string =>
@@ -115,7 +118,7 @@ Actor 9: \`totals\` [912.4s]
       LocalOutput (actor 8) [!!! 12.0s]
 `;
 
-/** What operators ask most, the text that they have, and its answer. */
+/** The questions that operators ask most, each with a text that they would paste and the expected answer. */
 export const QUESTIONS: readonly (readonly [question: string, text: string, answer: string])[] = [
   [
     'who holds the checkpoint',

@@ -5,14 +5,17 @@ export const MINUTE = 60 * SECOND;
 export const HOUR = 60 * MINUTE;
 export const DAY = 24 * HOUR;
 
-/** 2015 and 2100: what lies outside is a zero value or a typing error. */
+/** The range of plausible times is from 2015 to 2100. A time outside it is a zero value or a typing error. */
 const EARLIEST = 1_420_070_400_000;
 const LATEST = 4_102_444_800_000;
 const LOGICAL = 262_144;
 
 export const plausible = (ms: number): number | null => (ms >= EARLIEST && ms < LATEST ? ms : null);
 
-/** The physical part of a timestamp of PD. Its digits exceed a safe integer, so this is a long division. */
+/**
+ * Returns the physical part of a PD timestamp; null if it is not plausible. The timestamp exceeds a safe integer, so this uses long
+ * division.
+ */
 export function tsoMs(digits: string | undefined): number | null {
   if (digits === undefined || !/^\d{1,20}$/.test(digits)) return null;
   let ms = 0;
@@ -25,13 +28,13 @@ export function tsoMs(digits: string | undefined): number | null {
   return plausible(ms);
 }
 
-/** How old a timestamp was at a moment. */
+/** Returns the age of a PD timestamp at the time `atMs`, in milliseconds; null if either is unknown. */
 export function ageOf(tso: string | undefined, atMs: number | null): number | null {
   const ms = tsoMs(tso);
   return ms === null || atMs === null ? null : Math.max(0, atMs - ms);
 }
 
-/** Days from 1970 to a month of a year, right up to 2099. Months count from 0 and may exceed 11. */
+/** Returns the days from 1970 to the start of a month, correct up to 2099. Months count from 0 and may exceed 11. */
 function daysTo(year: number, month: number): number {
   const years = year - 1970 + Math.floor(month / 12);
   const before = [0, 31, 59, 90, 120, 151, 181, 212, 243, 273, 304, 334][month % 12] ?? 0;
@@ -40,7 +43,7 @@ function daysTo(year: number, month: number): number {
 
 const MOMENT = /^(\d{4})[-/](\d\d)[-/](\d\d)[T ](\d\d):(\d\d):(\d\d)(?:\.(\d+))? ?(?:Z|([+-])(\d\d):?(\d\d))/;
 
-/** RFC 3339, or the time of a log line. Null without a zone: that could be any hour. */
+/** Parses a time in RFC 3339 or in the format of log lines. Null without a time zone, since the hour is then unknown. */
 export function momentMs(text: string): number | null {
   const found = MOMENT.exec(text);
   if (found === null) return null;
@@ -51,7 +54,7 @@ export function momentMs(text: string): number | null {
   return plausible(days * DAY + part(4) * HOUR + part(5) * MINUTE + part(6) * SECOND + ms - zone);
 }
 
-/** `2024-01-22 08:01:38 UTC`. */
+/** Formats a time as `2024-01-22 08:01:38 UTC`. */
 export function utc(ms: number): string {
   const days = Math.floor(ms / DAY);
   let month = Math.floor(days / 31);
@@ -63,7 +66,7 @@ export function utc(ms: number): string {
 
 const UNITS: Readonly<Record<string, number>> = { h: HOUR, m: MINUTE, s: SECOND, ms: 1, ns: 1e-6 };
 
-/** A duration as Go and Rust print it: `5h15m47.1s`, `389.6ms`. A bare number is TiKV's: milliseconds. */
+/** Parses a duration as Go and Rust print it, such as `5h15m47.1s` or `389.6ms`. A bare number is in milliseconds, as TiKV logs it. */
 export function durationMs(text = ''): number | null {
   if (/^\d{1,15}$/.test(text)) return Number(text);
   const parts = [...text.matchAll(/(\d{1,15}(?:\.\d+)?)(h|[mnuµμ]?s|m)/gy)];

@@ -4,7 +4,7 @@ import { planOf } from './plan/index.ts';
 import { findingsOf } from './questions/index.ts';
 import { answerTo, importedFrom } from './testing.ts';
 
-/** Ten Regions, of which only the first `reported` have a leader. */
+/** Returns the texts of a cluster with ten Regions, of which only the first `reported` have a leader. */
 function restarted(reported: number, thirdStore = 'Up'): [stores: string, regions: string] {
   const stores = [1, 2, 3].map((id) => ({
     id,

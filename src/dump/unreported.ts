@@ -1,7 +1,7 @@
 import { sum } from './lists.ts';
 import type { Kind, Region, Store } from './read/reading.ts';
 
-/** PD saves the replicas of a Region, but not its leader, size or load. After a restart it lacks these until the Region reports. */
+/** PD persists a Region's replicas, but not its leader, size or load. After a restart, PD lacks those until the Region reports again. */
 
 interface Listed {
   readonly tikv: readonly Store[];
@@ -9,10 +9,13 @@ interface Listed {
   readonly whole: ReadonlySet<Kind>;
 }
 
-/** With a greater share of the leaders missing, the rest do not describe the cluster. */
+/** If a greater share of the leaders is missing, the known leaders do not represent the cluster. */
 const MISSING_SHARE = 0.1;
 
-/** Each Region has one leader, and there are at least as many Regions as any one store has replicas. */
+/**
+ * True if the stores count far fewer leaders than there must be Regions. Each Region has one leader, and there are at least as many Regions
+ * as any one store has replicas.
+ */
 export function countTooFewLeaders(stores: readonly Store[]): boolean {
   const leaders = sum(stores, (store) => store.leaders ?? Infinity);
   return stores.some(({ replicas }) => leaders < (1 - MISSING_SHARE) * (replicas ?? 0));
@@ -23,7 +26,7 @@ export function lacksManyLeaders({ tikv, regions, whole }: Listed): boolean {
   return sum(regions, ({ leader }) => Number(leader === 0)) > Math.max(1, MISSING_SHARE * regions.length);
 }
 
-/** If so, no outage explains a missing leader. */
+/** True if all stores are known to be Up, so that no outage explains a missing leader. */
 export function isEveryStoreUp({ tikv, whole }: Listed): boolean {
   return whole.has('store') && tikv.every(({ state, lacks }) => state === 'Up' && !lacks?.state);
 }

@@ -16,24 +16,27 @@ import { type Plot, PLOTS, plotsFor } from './draw/plots.ts';
 import { kindOf } from './job.ts';
 import { canApply } from './features.ts';
 
-/** What trials are made from. `share` is its part of the budget, relative to the others. */
+/** A source of a hunt's trials. `share` is its part of the budget, relative to the other sources. */
 export type Base = { readonly share: number } & (
   | {
-      /** `script`: its commands and load are varied. `nemesis`: the same, under the nemesis. `steady`: it is left to the nemesis alone. */
+      /**
+       * How the scenario is used. `script`: its commands and load are varied. `nemesis`: the same, with the nemesis adding faults.
+       * `steady`: only the nemesis changes the run.
+       */
       readonly use: 'script' | 'nemesis' | 'steady';
       readonly scenario: ScenarioDoc;
     }
-  /** The clusters of these stories, each under a light load and with one incident. */
+  /** Trials on the clusters of these stories, each under a light load and with one incident. */
   | { readonly use: 'incidents'; readonly scenarios: readonly ScenarioDoc[] }
-  /** Scenarios drawn for these plots in turn. */
+  /** Trials on random scenarios, drawn for each of these plots in turn. */
   | { readonly use: 'drawn'; readonly plots: readonly Plot[] }
-  /** Small clusters in which operations on Regions overlap with faults. */
+  /** Trials on small clusters in which operations on Regions overlap with faults. */
   | { readonly use: 'races' }
-  /** Earlier trials of one kind, continued from a mark that few of them have reached. */
+  /** Trials that continue earlier ones of one kind, from a coverage point that few trials have reached. */
   | { readonly use: 'leads'; readonly of: 'drawn' | 'races' }
 );
 
-/** The topic of the library that a group of rules is about, whichever stories show them. */
+/** Pairs each group of rules with the library topic that it is about, regardless of which stories show the rules. */
 const AREAS: readonly (readonly [GroupId, readonly RuleSpec[]])[] = [
   ['timestamps', TIMESTAMP_RULES],
   ['txn', TXN_RULES],
@@ -43,21 +46,22 @@ const AREAS: readonly (readonly [GroupId, readonly RuleSpec[]])[] = [
   ['schemas', SCHEMA_RULES],
 ];
 
-/** How a hunt with rules off divides its budget. */
+/** How a hunt with rules switched off divides its budget among the kinds of trial, in percent. */
 const PERCENT = { script: 22, nemesis: 8, incidents: 35, drawn: 35 };
-/** A hunt without a rule gives this much to races, and the rest to drawn scenarios. */
+/** The percentage of the budget that a hunt with no rule off spends on races. The rest goes to random scenarios. */
 const RACES_PERCENT = 20;
-/** Of the share of drawn scenarios, and of that of races. */
+/** The percentage of the budget for random scenarios, and of that for races, that goes to continuing earlier trials. */
 const LEADS_PERCENT = 30;
 
-/** A script of fewer commands may resemble another by chance. */
+/** The fewest commands with which a similar script counts as a copy. A shorter script may resemble another by chance. */
 const TELLING_COMMANDS = 3;
-/** A script with up to so many commands added is still a copy. */
+/** A script with up to this many extra commands still counts as a copy. */
 const ADDED_MAX = 2;
 
 /**
- * The stories that have the rules' feature, or else those of their topics; those of other rules that the same checks guard get a larger share. A rule's own story is never
- * among them, nor is one with a copy of its script: that would be a replay, and no search. Drawn scenarios come on top. Without a rule there are only those, and races.
+ * Returns the sources of trials for a hunt with these rules off: the stories that have the rules' feature, or else those of their topics,
+ * plus random scenarios. Stories of other rules that the same checks guard get a larger share. A rule's own story is never included, nor is
+ * one with a copy of its script: that would be a replay, not a search. With no rule off, there are only random scenarios and races.
  */
 export function basesFor(rules: readonly RuleSpec[]): readonly Base[] {
   if (rules.length === 0)
@@ -103,7 +107,10 @@ function topicsOf(rule: RuleSpec): readonly GroupId[] {
   return [...area, groupOf(rule.story) ?? []].flat();
 }
 
-/** 4 for the story of a rule with the same first guard, 2 with any guard in common, else 1. */
+/**
+ * Returns a story's weight: 4 if it shows a rule whose first guarding check is that of one of `rules`, 2 if the rules share any guarding
+ * check, else 1.
+ */
 function kinship({ id }: ScenarioDoc, rules: readonly RuleSpec[]): number {
   const shown = RULES.filter(({ story }) => story === id);
   const some = (akin: (a: RuleSpec, b: RuleSpec) => boolean) =>
@@ -116,7 +123,7 @@ function scenariosOf(ids: readonly string[]): readonly ScenarioDoc[] {
   return [...new Set(ids)].flatMap((id) => libraryDoc(id) ?? []);
 }
 
-/** Whether `scenario` has the commands of `story`, or the same kinds of them in the same order and little else. */
+/** True if `scenario` has the commands of the given story, or the same kinds of command in the same order and little else. */
 function copies(scenario: ScenarioDoc, { commands }: ScenarioDoc): boolean {
   if (commands.length < TELLING_COMMANDS)
     return commands.length > 0 && firstDifference(scenario.commands, commands) === Infinity;

@@ -6,12 +6,12 @@ export function pick<T>(all: readonly T[], rng: Rng): T {
   return must(all[rng.below(all.length)], 'one of several');
 }
 
-/** From 4 ms to 4 s, each order of magnitude as likely as the next. */
+/** Returns a random duration from 4 ms to 4 s, with each order of magnitude equally likely. */
 export function span(rng: Rng): number {
   return octave(4, 10, rng);
 }
 
-/** From `leastMs` to `octaves` doublings of it, each doubling as likely as the next. */
+/** Returns a random duration in microseconds, from `leastMs` up to `octaves` doublings of that, with each doubling equally likely. */
 export function octave(leastMs: number, octaves: number, rng: Rng): number {
   const fromMs = leastMs << rng.below(octaves);
   return rng.between(fromMs, 2 * fromMs) * US_PER_MS;

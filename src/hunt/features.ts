@@ -4,7 +4,7 @@ import { hasReaders } from '../scenario/workloads/traits.ts';
 
 const HAS: Readonly<Record<Feature, (scenario: ScenarioDoc) => boolean>> = {
   hlc: ({ config }) => config.causalTs.generation === 'hlc',
-  // Entries are passed on within a zone, so one must have two stores.
+  // An agent relays entries within its zone, so some zone must have two stores.
   relay: ({ config, cluster: { stores } }) =>
     config.replication.mode !== 'leader' && new Set(stores.map(({ az }) => az)).size < stores.length,
   readers: hasReaders,
@@ -13,7 +13,7 @@ const HAS: Readonly<Record<Feature, (scenario: ScenarioDoc) => boolean>> = {
     cluster.changefeeds.some(({ syncpointIntervalUs }) => syncpointIntervalUs !== undefined),
 };
 
-/** Whether any of the rules can apply in the scenario. Without rules, every scenario is worth a trial. */
+/** True if any of the rules can apply in the scenario. With no rules given, every scenario is worth a trial. */
 export function canApply(rules: readonly RuleSpec[], scenario: ScenarioDoc): boolean {
   return rules.length === 0 || rules.some(({ needs }) => needs === undefined || HAS[needs](scenario));
 }

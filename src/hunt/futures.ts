@@ -11,11 +11,11 @@ import type { Branching, Failing, Futures, Later } from './state.ts';
 
 export const FUTURES_PER_MOMENT = 12;
 const MOMENTS = 12;
-/** Of more commands than this, only the last have moments of their own. */
+/** Only this many commands, the last ones, get their own moments from which futures branch. */
 const COMMANDS_MAX = 5;
 const RESOLUTION_US = 10 * US_PER_MS;
 
-/** The run of `scenario` up to and including `at`, and with other random draws from there. `future` counts from 0. */
+/** Returns a scenario that replays `scenario` up to and including `at`, and continues with other random draws. `future` counts from 0. */
 export function futureScenario(
   scenario: ScenarioDoc,
   at: SimTime,
@@ -23,7 +23,7 @@ export function futureScenario(
   future: number,
 ): ScenarioDoc {
   const after = later === 'kept' ? scenario.commands : neededToRecover(scenario, at);
-  // The verdict on a hang comes a fixed time after the last progress, which other draws may delay.
+  // Allow extra time: the verdict on a hang comes a fixed time after the last progress, which other random draws may delay.
   const graceUs = mustRecover(scenario) ? stuckAfterUs(scenario) : 0;
   return {
     ...scenario,
@@ -36,14 +36,17 @@ export function futureScenario(
   };
 }
 
-/** Shrinking tries to drop the demand to recover, so it stays mainly where the failure is a hang or shows only at rest. */
+/**
+ * True if the scenario has an `expectRecovery` command. Shrinking tries to drop that command, so it mainly remains if the failure is a hang
+ * or shows only at rest.
+ */
 export function mustRecover({ commands }: ScenarioDoc): boolean {
   return commands.some((command) => command.do === 'expectRecovery');
 }
 
 /**
- * The commands that a future from `at` never drops. Without the demand to recover, no future could fail. Without the healing of
- * the trouble begun by then, or the rest of a recovery that is under way, every future would.
+ * Returns the commands that a future from `at` never drops. Without `expectRecovery`, no future could fail. Without the healing of the
+ * faults begun by then, or the rest of a recovery that is under way, every future would.
  */
 function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioCommand[] {
   if (!mustRecover(scenario)) return [];
@@ -60,7 +63,10 @@ function neededToRecover(scenario: ScenarioDoc, at: SimTime): readonly ScenarioC
   );
 }
 
-/** The start, the failure, just before and just after each command that futures drop, and then the middles of the widest gaps. */
+/**
+ * Returns the moments from which futures branch: the start, the failure, just before and just after each command that futures drop, and
+ * then the middles of the widest gaps.
+ */
 export function momentsOf({ scenario, finding }: Failing): readonly SimTime[] {
   const { commands } = scenario;
   const steps = mustRecover(scenario)
@@ -79,13 +85,13 @@ export function momentsOf({ scenario, finding }: Failing): readonly SimTime[] {
   return moments;
 }
 
-/** A round moment about halfway; null when there is none between the two. */
+/** Returns a round time about halfway between two times; null if there is none between them. */
 function middleOf(from: SimTime, to: SimTime): SimTime | null {
   const middle = Math.round((from + to) / 2 / RESOLUTION_US) * RESOLUTION_US;
   return middle > from && middle < to ? middle : null;
 }
 
-/** Runs the futures of a failing run, and reports the curves as they grow: first without the later commands, then with them. */
+/** Runs the futures of a failing run, and reports the results as they arrive: first without the later commands, then with them. */
 export async function exploreFutures(
   run: Failing,
   judged: Pick<HuntJob, 'goal' | 'checks'>,
@@ -142,7 +148,7 @@ export async function exploreFutures(
     update({ inevitable: { at: doomed, command } });
   }
 
-  // After the last command the two curves are the same runs.
+  // After the last command, keeping and dropping the later commands give the same runs.
   const lastCommandAt = scenario.commands.at(-1)?.at ?? 0;
   update({ kept: futures.dropped.filter(({ at }) => at >= lastCommandAt) });
   await curve(

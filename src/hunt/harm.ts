@@ -5,12 +5,13 @@ import { shrunkOf } from './shrink.ts';
 import { DEFAULT_BUDGET, type Failing, type Find, type Harm, type HuntPlan } from './state.ts';
 import type { PlannedTrial, Trials } from './trials.ts';
 
-/** Of the plan's budget, or of the default one if that is less. */
+/** The budget of the search for harm, as a percentage of the plan's budget, or of the default budget if that is less. */
 const BUDGET_PERCENT = 25;
 
 /**
- * A check of an internal invariant often restates its rule. This hunts on with only the checks that users can see: every other trial
- * goes on from the moment when the invariant broke, and the others continue the series from trial `from`.
+ * Continues a hunt with only the checks that users can see, since a check of an internal invariant often just restates its rule. Every
+ * other trial branches from the run in which the invariant broke, at that moment or earlier, and the rest continue the series from trial
+ * `from`.
  */
 export async function huntHarm(
   { scenario, finding }: Failing,
@@ -49,7 +50,7 @@ export async function huntHarm(
       last = round[i];
       left -= Math.max(1, played.events);
       const { finding: found, control, print } = played;
-      // An assertion is an internal invariant too.
+      // A failed assertion, which has no `says`, is an internal invariant too, and does not count as harm.
       const isHarm =
         found !== null && found.says !== null && found.check !== 'replicas-differ' && control === null;
       const find: Find | null = isHarm

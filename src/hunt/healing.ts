@@ -3,7 +3,10 @@ import { REPAIRS, undoing } from '../scenario/actions/undoing.ts';
 import type { ScenarioCommand } from '../scenario/document/document.ts';
 import { DEFAULT_VIEW } from '../model/streaming/spec.ts';
 
-/** Whether a command is one of the nemesis's repairs. Deleting a store is one only if `earlier` has lost its disk. */
+/**
+ * True if a command is one of the nemesis's repairs. Deleting a store counts only if a command in `earlier` has destroyed that store's
+ * disk.
+ */
 export function isHealing(command: ScenarioCommand, earlier: readonly ScenarioCommand[]): boolean {
   if (command.do === 'evictLeader') return command.state === 'off';
   if (command.do === 'slowView') return command.rowUs <= DEFAULT_VIEW.rowUs;
@@ -12,7 +15,7 @@ export function isHealing(command: ScenarioCommand, earlier: readonly ScenarioCo
   return REPAIRS.includes(command.do);
 }
 
-/** For each command, the later one that ends the trouble it began, if there is one. */
+/** Returns for each command the later command that ends the fault it began; undefined if there is none. */
 export function endsOf(commands: readonly ScenarioCommand[]): readonly (ScenarioCommand | undefined)[] {
   return commands.map((command, i) => {
     const end = undoing(command);

@@ -13,8 +13,9 @@ import { Trials } from './trials.ts';
 import { addTried, NOTHING_TRIED, triedIn } from './tried.ts';
 
 /**
- * Searches for a run that fails, shrinks it, and tries its futures. `onState` hears of every step; the last state is also the result.
- * Fails with one line when the plan names no rule of ours, or its cluster cannot be built. `isSpent` ends the search as the budget does.
+ * Searches for a run that fails, shrinks it, and tries its futures. `onState` is called after every step, and the last state is also the
+ * result. Fails with a one-line message if the plan names an unknown rule, or its cluster cannot be built. `isSpent` ends the search as the
+ * budget does.
  */
 export async function hunt(
   plan: HuntPlan,
@@ -55,7 +56,7 @@ export async function hunt(
     const smallest = await shrunkOf(find, last, runner, (shrunk) => update({ shrunk }));
     const shrunk = await withNoticed(smallest, plan, runner);
     update({ shrunk });
-    // The scenario may do harm later on, which shrinking to its first violation has cut off.
+    // The scenario as given may do harm later on, in the part that shrinking to its first violation has cut off.
     const harmFrom = isUnchanged(plan, find.trial) ? find.trial : state.next;
     if (plan.harm && plan.off.length > 0 && goal.on === 'violation' && shrunk.noticed?.length === 0)
       await huntHarm(shrunk, harmFrom, plan, trials.value, runner, (harm) => update({ phase: 'harm', harm }));
@@ -84,7 +85,7 @@ async function withNoticed<F extends Failing>(failing: F, { goal }: HuntPlan, ru
   return { ...failing, noticed };
 }
 
-/** The state before the first trial. */
+/** Returns a hunt's state before its first trial. */
 export function startOf(plan: HuntPlan): HuntState {
   return {
     phase: 'hunting',
@@ -123,7 +124,7 @@ function afterTrial(state: HuntState, played: Played, plan: HuntPlan): Partial<H
 
 function outcomeOf({ finding, control, isJudged }: Played): Dot['outcome'] {
   if (finding === null) return isJudged ? 'clean' : 'not-at-rest';
-  // A varied script may well leave something broken, so a hang with the rule on too says nothing.
+  // A varied script may well leave something broken, so a hang that also occurs with the rule on proves nothing.
   if (isHang(finding) && control !== null) return 'not-at-rest';
   return control === null ? 'failed' : 'unrelated';
 }

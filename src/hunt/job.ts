@@ -11,62 +11,62 @@ import type { Branch, Reached, SometimesId } from '../model/sometimes.ts';
 export interface HuntJob {
   readonly scenario: ScenarioDoc;
   readonly goal: RunCondition;
-  /** The nemesis adds its faults to the script. */
+  /** True if the nemesis adds its faults to the script. */
   readonly nemesis: boolean;
-  /** The nemesis leaves the load and the settings alone. */
+  /** True if the nemesis must not change the load and the settings. */
   readonly asGiven?: boolean;
-  /** With the nemesis: it replays the script up to this moment, and goes on from there. */
+  /** The moment up to which the nemesis replays the script, before it continues with new faults. */
   readonly branch?: Branch | undefined;
-  /** Marks that few trials have reached, for the nemesis to strike at. */
+  /** The coverage points that few trials have reached, for the nemesis to strike at. */
   readonly rare?: readonly SometimesId[];
-  /** With the nemesis: at this share of its commands, the faults that stand are held for `us` longer. */
+  /** Makes the nemesis hold its active faults for `us` longer, once it has issued `percent` of its commands. */
   readonly hold?: { readonly percent: number; readonly us: SimTime } | undefined;
-  /** Ids of the checks that judge; all when absent. */
+  /** The ids of the checks that judge the run; all checks if absent. */
   readonly checks?: readonly string[] | undefined;
-  /** Of those checks, only the ones judge that a client or the reader of a target can see. */
+  /** If true, only those checks judge the run whose violation a client, or the reader of a target, can see. */
   readonly harmOnly?: boolean | undefined;
-  /** Looks for nothing: the run goes on to its end, and the answer has `noticed`. */
+  /** If true, the run does not stop at a failure but goes on to its end, and the answer has `noticed`. */
   readonly toEnd?: boolean;
-  /** A run that fails is repeated with these rules. */
+  /** The rules for the control run, with which a failing run is repeated; null for no control. */
   readonly control: RuleSet | null;
 }
 
-/** The `check` of a finding that is a condition, and no violation. */
+/** The `check` of a finding in which the hunt's goal condition was met, and no guarantee was violated. */
 export const GOAL_MET = 'goal';
-/** Whether a run was healed and did not recover. */
+/** True if a finding says that the cluster did not recover after its faults were healed. */
 export function isHang({ check }: Finding): boolean {
   return check === 'not-drained' || check === 'replicas-differ';
 }
 
 /** How a run failed. */
 export interface Finding {
-  /** Id of a check, `goal` or `assertion`. */
+  /** The id of the violated check, or `goal` or `assertion`. */
   readonly check: string;
   /** The violation; null where no check reported it. */
   readonly says: ViolationStatement | null;
-  /** In English. */
+  /** The description of the failure, in English. */
   readonly words: string;
   readonly at: SimTime;
-  /** When it was noticed: some checks see a violation only later. */
+  /** When the failure was detected: some checks see a violation only after it happened. */
   readonly seenAt: SimTime;
 }
 
 export type Counts = Readonly<Record<string, number>>;
 
-/** What a command counts as: the kind of its fault, or its action. */
+/** Returns the kind under which a command is counted: the kind of its fault, or else its action. */
 export function kindOf(command: ScenarioCommand): string {
   return command.do === 'fault' ? command.fault : command.do;
 }
 
 export interface Played {
-  /** Replays the run without the nemesis. After a failure it has no further command, and ends 2 s later. */
+  /** A scenario that replays the run without the nemesis. After a failure it has no further command, and ends 2 s later. */
   readonly scenario: ScenarioDoc;
   readonly finding: Finding | null;
-  /** How the control failed; null when it was clean, or not run. */
+  /** How the control run failed; null if it was clean, or was not run. */
   readonly control: Finding | null;
-  /** For the link to the failure. */
+  /** The run's fingerprint digits, for the link to the failure. */
   readonly print: RunPrint;
-  /** Of every run that the job took. */
+  /** The number of simulated events, summed over every run of the job. */
   readonly events: number;
   /** Indexes of the job's commands that were not possible. The scenario of a failure lacks them. */
   readonly refused: readonly number[];
@@ -74,27 +74,30 @@ export interface Played {
   readonly actions: Counts;
   /** How often each rare event happened, such as a merge or a snapshot. */
   readonly paths: Counts;
-  /** The "sometimes" marks that it reached, and where it first did. */
+  /** The coverage points that the run reached, and where it first reached each. */
   readonly marks: readonly Reached[];
-  /** False: it ended too early for a verdict, or its recovery gave up. */
+  /** False if the run ended too early for a verdict, or its recovery gave up. */
   readonly isJudged: boolean;
-  /** Of a job `toEnd`: the violated checks that a client, or the reader of a target, can see. Absent if it was cut short with none. */
+  /**
+   * For a job with `toEnd`: the violated checks that a client, or the reader of a target, can see. Absent if the run was cut short with
+   * none.
+   */
   readonly noticed?: readonly string[] | undefined;
 }
 
-/** A failure means that the cluster cannot be built. */
+/** The result of a hunt's job. An error means that the cluster cannot be built. */
 export type HuntAnswer = Result<Played>;
 
 /**
- * Does jobs, lower indexes first, and reports each answer with the index of its job, in any order. Once `onAnswer` has returned
- * false it starts no other job, and may drop those under way. Resolving with answers missing stops the hunt.
+ * Runs jobs, lower indexes first, and reports each answer with the index of its job, in any order. Once `onAnswer` has returned false, no
+ * other job is started, and those under way may be dropped. Resolving with answers missing stops the hunt.
  */
 export type RunJobs = (
   jobs: readonly HuntJob[],
   onAnswer: (answer: HuntAnswer, index: number) => boolean,
 ) => Promise<void>;
 
-/** An `AbortSignal` will do. */
+/** A flag that stops a hunt. An `AbortSignal` satisfies this type. */
 export interface StopFlag {
   readonly aborted: boolean;
 }

@@ -7,31 +7,34 @@ import { pick } from './chance.ts';
 import type { Played } from './job.ts';
 import { must } from '../base/assert.ts';
 
-/** A trial that has reached a mark. */
+/** A trial that has reached a coverage point, from which new trials can branch. */
 interface Lead {
   readonly scenario: ScenarioDoc;
   readonly reached: Reached;
-  /** The trials that have reached the mark, and those that were planned from it. */
+  /** The number of trials that have reached the coverage point, plus those that were branched from it. */
   readonly uses: number;
 }
 
 const SALTS = 1_000_000;
-/** A branch leaves its trial at the mark, or a little earlier, to meet the cases next to it. */
+/** How long before the coverage point a branch leaves its trial. Leaving a little earlier explores the neighbouring cases. */
 const BEFORE_MS = [0, 0, 0, 5, 50, 500] as const;
-/** A lead with one use weighs this much. Weights fall with the square of the uses. */
+/** The weight of a lead with one use, when the next lead is drawn. Weights fall with the square of the uses. */
 const WEIGHT_MAX = 10_000;
 
-/** A mark is rare if fewer than one trial in so many has reached it. */
+/** A coverage point is rare if fewer than one in this many trials has reached it. */
 const RARE_ONE_IN = 16;
 
-/** For each "sometimes" mark, the newest trial that reached it. The fewer did, the more is worth trying from there. */
+/**
+ * Keeps for each coverage point the newest trial that reached it. The fewer trials reached a point, the more often new trials branch from
+ * there.
+ */
 export class Leads {
   private readonly byMark = new Map<SometimesId, Lead>();
 
   private readonly reaches = new Map<SometimesId, number>();
   private trials = 0;
 
-  /** None at first, since all would be. */
+  /** The coverage points that few trials have reached. Empty during the first trials, when all would count as rare. */
   get rare(): readonly SometimesId[] {
     if (this.trials < RARE_ONE_IN) return [];
     return SOMETIMES_IDS.filter((id) => (this.reaches.get(id) ?? 0) * RARE_ONE_IN < this.trials);
@@ -69,7 +72,7 @@ export class Leads {
   }
 }
 
-/** A trial that replays `played` up to a moment. Of the later commands it keeps only the ending, each step once. */
+/** Returns a trial that replays `played` up to a moment. Of the later commands it keeps only the plot's ending, each step once. */
 export function branchOf(
   played: ScenarioDoc,
   { at, process, region }: Omit<Branch, 'salt'>,
@@ -81,7 +84,7 @@ export function branchOf(
   const commands = played.commands.filter((command) =>
     ending.includes(command) || command.at > at ? isLastOfEnding(command) : command.do !== 'expectRecovery',
   );
-  // A load that still runs goes on until the new trouble ends.
+  // A workload that is still running at the branch continues until the new faults end.
   const workload = played.workload.map((spec) =>
     'endAtUs' in spec && spec.endAtUs > at ? { ...spec, endAtUs: 0 } : spec,
   );

@@ -1,11 +1,11 @@
 import type { HuntAnswer, HuntJob, Played, RunJobs, StopFlag } from './job.ts';
 
-/** Trials that are planned at once. It must not depend on the number of workers, or the result would. */
+/** The number of trials that are planned at once. It must not depend on the number of workers, or the hunt's result would. */
 export const ROUND = 16;
 
-/** Passes answers on in the order of their jobs, so that nothing depends on which worker was faster. */
+/** Runs a hunt's jobs and passes the answers on in the order of the jobs, so that nothing depends on which worker was faster. */
 export class Runner {
-  /** Why a job's cluster could not be built. */
+  /** Why a job's cluster could not be built; null if all could. */
   problem: string | null = null;
   private abandoned = false;
 
@@ -14,12 +14,12 @@ export class Runner {
     private readonly stop: StopFlag,
   ) {}
 
-  /** Nothing more is run. */
+  /** True once no more jobs are run: the hunt was stopped, answers went missing, or a cluster could not be built. */
   get halted(): boolean {
     return this.stop.aborted || this.abandoned || this.problem !== null;
   }
 
-  /** False from `onPlayed` drops the remaining jobs. */
+  /** Runs the jobs, and calls `onPlayed` with each result in order. If `onPlayed` returns false, the remaining jobs are dropped. */
   async each(jobs: readonly HuntJob[], onPlayed: (played: Played, index: number) => boolean): Promise<void> {
     if (this.halted || jobs.length === 0) return;
     const waiting = new Map<number, HuntAnswer>();

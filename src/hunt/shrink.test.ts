@@ -18,7 +18,7 @@ test.each([
   expect(offered.flatMap((job) => validate(job.scenario) ?? [])).toEqual([]);
 });
 
-/** Ten partitions of four cut links each, one after the other. */
+/** Commands for ten consecutive network partitions of four cut links each. */
 const PARTITIONS = Array.from({ length: 10 }, (_, n): ScenarioCommand[] => {
   const ids = [1, 2, 3, 4].map((link) => `p${n}-${link}`);
   const at = (n + 1) * 100_000;
@@ -29,7 +29,7 @@ const PARTITIONS = Array.from({ length: 10 }, (_, n): ScenarioCommand[] => {
   ];
 }).flat();
 
-/** Shrinks a run that fails while it has the faults `needed`, and takes `events` each time. */
+/** Shrinks a mock run that fails as long as it has the faults `needed`, and that costs `events` per try. */
 function shrunkWith(needed: readonly string[], events: number) {
   const scenario = { ...must(libraryDoc('first-light'), 'the story'), commands: PARTITIONS };
   const finding = { check: 'causality', says: null, words: '', at: 0, seenAt: 0 };

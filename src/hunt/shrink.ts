@@ -9,12 +9,18 @@ import { type Finding, type HuntJob, isHang, type Played } from './job.ts';
 import type { Runner } from './runner.ts';
 import type { Failing, Shrunk } from './state.ts';
 
-/** Each candidate is a whole run. These bound the work for a failure that needs many commands, or a large cluster. */
+/**
+ * The most candidates that shrinking runs. Each is a whole run, so this and `EVENTS_MAX` bound the work for a failure that needs many
+ * commands, or a large cluster.
+ */
 const TRIES_MAX = 240;
 const EVENTS_MAX = 800_000;
-/** A large run would use those events up in a handful of tries, so it may take three times as many to get this far. */
+/**
+ * Until it has made this many tries, shrinking may spend three times `EVENTS_MAX`: a large run would use that limit up in a handful of
+ * tries.
+ */
 const TRIES_MIN = 24;
-/** So many candidates are handed out at once; the first that still fails is taken. */
+/** How many candidates are run at once. The first that still fails is taken. */
 const AT_ONCE = 8;
 const ROUNDINGS_US = [500 * US_PER_MS, 100 * US_PER_MS, 10 * US_PER_MS];
 
@@ -30,24 +36,24 @@ type Groups = readonly (readonly number[])[];
 
 type Grouping = (commands: readonly ScenarioCommand[]) => Groups;
 
-/** Yields jobs. Its driver shows their answers to `hear`, in order, until that returns false. */
+/** A generator of batches of jobs. Its caller passes their answers to `hear`, in order, until `hear` returns false. */
 type Steps<T> = Generator<readonly HuntJob[], T, void>;
 
 /**
- * Makes a failing run smaller for as long as the same check fails and the control stays clean. It runs nothing itself, so that the
- * hunt can drive it with workers, a sweep on its own thread, and a fork from keyframes.
+ * Makes a failing run smaller for as long as the same check fails and the control run stays clean. The shrinker runs nothing itself, so
+ * that a hunt can drive it with workers, a sweep on its own thread, and a fork from keyframes.
  */
 export class Shrinker {
   best: Shrunk;
   private offered: readonly Candidate[] = [];
   private taken = -1;
-  /** The documents that were run, as JSON. Several steps may arrive at the same one, and a run is deterministic. */
+  /** The scenarios that were already run, as JSON. Several steps may produce the same one, and a run is deterministic. */
   private readonly tried = new Set<string>();
 
   constructor(
     found: Failing,
     private readonly judged: Pick<HuntJob, 'goal' | 'checks' | 'harmOnly' | 'control'>,
-    /** The settings before any were drawn. */
+    /** The scenario's settings before any were randomized. */
     private readonly plain: SystemConfig = found.scenario.config,
   ) {
     const { scenario, finding, print } = found;
@@ -65,8 +71,8 @@ export class Shrinker {
   }
 
   /**
-   * For an explanation, which changes nothing but the list of commands. Healings are dropped last: a fault without its healing lasts
-   * longer than it did in the run, and could stand in for a command that the run needs.
+   * Shrinks only the list of commands, as an explanation needs. Healings are dropped last: a fault without its healing lasts longer than it
+   * did in the run, and could stand in for a command that the run needs.
    */
   *dropCommands(): Steps<void> {
     yield* this.dropInBulk(causesOf);
@@ -96,9 +102,10 @@ export class Shrinker {
     return tries >= TRIES_MAX || events >= (tries < TRIES_MIN ? 3 : 1) * EVENTS_MAX;
   }
 
-  /** Takes the first candidate that still fails, and returns its index; −1 when none does. */
+  /** Adopts the first candidate that still fails, and returns its index; −1 if none does. */
   private *first(candidates: readonly Candidate[]): Steps<number> {
-    // One part of a document may need another, as a changefeed needs the workload that it waits for, and a reader its bank.
+    // Skip invalid candidates. One part of a scenario may need another, as a changefeed needs the workload that it waits for, and a reader
+    // its bank.
     const valid = candidates.filter(
       ({ scenario }) => !this.tried.has(JSON.stringify(scenario)) && validate(scenario) === null,
     );
@@ -112,7 +119,7 @@ export class Shrinker {
     return -1;
   }
 
-  /** Goes once through a list of candidates that is made anew after each success. */
+  /** Goes once through a list of candidates, which is rebuilt after each success. Returns true if any candidate was adopted. */
   private *pass(candidates: () => readonly Candidate[]): Steps<boolean> {
     for (let from = 0, any = false; ; any = true) {
       const taken = yield* this.first(candidates().slice(from));
@@ -144,8 +151,8 @@ export class Shrinker {
   }
 
   /**
-   * Halves, then quarters, down to one group at a time. Later chunks go first, because the run stays the same up to them. The demand to
-   * recover is left to `dropSingly`: a failure that shows at rest needs it, and would keep its whole chunk.
+   * Tries to drop halves of the commands, then quarters, down to one group at a time. Later chunks go first, because the run stays the same
+   * up to them. `expectRecovery` is left to `dropSingly`: a failure that shows at rest needs it, and would keep its whole chunk.
    */
   private *dropInChunks(groupsOf: Grouping): Steps<void> {
     const groups = () => {
@@ -162,7 +169,10 @@ export class Shrinker {
     }
   }
 
-  /** A run that must come to rest keeps its healing: without it, it fails for no interesting reason. */
+  /**
+   * Tries to drop one unit of commands, or one healing, at a time. If the failure is a hang, healings are not dropped alone: the run would
+   * then fail for no interesting reason.
+   */
   private *dropSingly(): Steps<void> {
     const parts = () => {
       const units = unitsOf(this.best.scenario.commands);
@@ -208,7 +218,7 @@ export class Shrinker {
   }
 }
 
-/** Shrinks the failure of a trial with the hunt's workers. `onBest` hears of every try. */
+/** Shrinks the failure of a trial with the hunt's workers. `onBest` is called after every try. */
 export async function shrunkOf(
   found: Failing,
   {
@@ -230,7 +240,10 @@ export async function shrunkOf(
   return shrinker.best;
 }
 
-/** A run hangs for many reasons, and most easily because the command that healed it was taken away. */
+/**
+ * True if two findings are of the same check. Hangs must also have the same reason, since a run hangs for many, most easily because the
+ * command that healed it was dropped.
+ */
 function isSameFailure(a: Finding, b: Finding): boolean {
   return a.check === b.check && (!isHang(a) || a.says?.[0] === b.says?.[0]);
 }
@@ -239,7 +252,7 @@ function chunksOf<T>(all: readonly T[], size: number): readonly (readonly T[])[]
   return all.flatMap((_, i) => (i % size === 0 ? [all.slice(i, i + size)] : []));
 }
 
-/** The commands that belong together: a fault and its end, a crash and its restart. */
+/** Groups the commands that belong together, such as a fault and its end, or a crash and its restart. */
 export function unitsOf(commands: readonly ScenarioCommand[]): Groups {
   const units: number[][] = [];
   const open = new Map<string, number[]>();
@@ -258,7 +271,7 @@ export function unitsOf(commands: readonly ScenarioCommand[]): Groups {
   return units;
 }
 
-/** The units, in which a zone's restart or a changefeed's resumption also belongs to the command that it ends. */
+/** Like `unitsOf`, but also groups a zone's restart or a changefeed's resumption with the command that it ends. */
 function causesOf(commands: readonly ScenarioCommand[]): Groups {
   const ends = endsOf(commands).map((end) => (end === undefined ? -1 : commands.indexOf(end)));
   const causes: number[][] = [];
@@ -270,7 +283,10 @@ function causesOf(commands: readonly ScenarioCommand[]): Groups {
   return causes;
 }
 
-/** The units that begin at the same moment, such as the cut links of one partition. One of them seldom matters without the others. */
+/**
+ * Merges the units of commands that begin at the same time, such as the cut links of one partition. One such unit seldom matters without
+ * the others.
+ */
 function incidentsOf(commands: readonly ScenarioCommand[], units: Groups): Groups {
   const incidents = new Map<number, readonly number[]>();
   for (const unit of units) {
@@ -280,7 +296,7 @@ function incidentsOf(commands: readonly ScenarioCommand[], units: Groups): Group
   return [...incidents.values()];
 }
 
-/** What a command begins or ends; empty for one that stands alone. */
+/** Returns a key for the fault or process that a command affects; '' for a command that stands alone. */
 function subjectOf(command: ScenarioCommand): string {
   if (command.do === 'fault' || command.do === 'heal') return `fault ${command.id}`;
   return 'process' in command ? `process ${command.process}` : '';

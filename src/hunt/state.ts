@@ -5,25 +5,25 @@ import type { RunPrint } from '../scenario/link/run-print.ts';
 import type { Finding } from './job.ts';
 import type { Tried } from './tried.ts';
 
-/** What to hunt for. The result depends on nothing else. */
+/** The parameters of a hunt. Its result depends on nothing else. */
 export interface HuntPlan {
-  /** Null: drawn scenarios, and stories of the library about the rules in `off`. */
+  /** The scenario to hunt in. If null, the hunt uses random scenarios, and stories of the library about the rules in `off`. */
   readonly scenario: ScenarioDoc | null;
-  /** Ids of rules that are off in the trials and on in the control. */
+  /** The ids of the rules that are off in the trials, and on in the control runs. */
   readonly off: readonly string[];
   readonly goal: RunCondition;
   readonly seed: number;
-  /** No trial begins after the trials before it have handled so many events. */
+  /** The hunt's budget in simulated events: no trial begins once the earlier trials have handled this many. */
   readonly budget: number;
   /** The number of the first trial. */
   readonly from: number;
-  /** Whether to go on to the futures after shrinking. */
+  /** True to explore the failing run's futures after shrinking it. */
   readonly futures: boolean;
-  /** Whether to hunt on for the harm where a rule is off, and the find breaks only an internal invariant. */
+  /** True to search on for harm that users can see, if a rule is off and the failure found breaks only an internal invariant. */
   readonly harm: boolean;
 }
 
-/** About 60 s of CPU. */
+/** A hunt's default budget in simulated events: about 60 s of CPU. */
 export const DEFAULT_BUDGET = 2_000_000;
 
 export const DEFAULT_PLAN: HuntPlan = {
@@ -37,19 +37,25 @@ export const DEFAULT_PLAN: HuntPlan = {
   harm: false,
 };
 
-/** Whether a trial is the plan's scenario as it is. Another seed, or one more fault, could spoil the race by which it fails. */
+/**
+ * True if a trial runs the plan's scenario unchanged, as trial 0 does. Another seed, or one more fault, could spoil the race by which that
+ * scenario fails.
+ */
 export function isUnchanged({ scenario }: { readonly scenario: unknown }, trial: number): boolean {
   return scenario !== null && trial === 0;
 }
 
-/** One trial. */
+/** The summary of one trial of a hunt. */
 export interface Dot {
   readonly trial: number;
-  /** Id of the scenario that it was made from. */
+  /** The id of the scenario that the trial was made from. */
   readonly base: string;
-  /** `unrelated`: it failed, and so did its control. `not-at-rest`: it has no verdict, or it hangs and so does its control. */
+  /**
+   * How the trial ended. `unrelated`: it failed, and so did its control run. `not-at-rest`: it has no verdict, or it hangs and so does its
+   * control run.
+   */
   readonly outcome: 'clean' | 'failed' | 'unrelated' | 'not-at-rest';
-  /** Replays it. */
+  /** A scenario that replays the trial. */
   readonly scenario: ScenarioDoc;
   readonly finding: Finding | null;
 }
@@ -59,30 +65,30 @@ export interface Failing {
   readonly scenario: ScenarioDoc;
   readonly finding: Finding;
   readonly print: RunPrint;
-  /** The checks that it violates by its end and that a client or a target's reader can see; absent until that is known. */
+  /** The checks that the run violates by its end and that a client or a target's reader can see; absent until that is known. */
   readonly noticed?: readonly string[] | undefined;
 }
 
 export interface Find extends Failing {
   readonly trial: number;
   readonly base: string;
-  /** The same commands with the rules on; `none` when the plan has no rule off. */
+  /** The result of the same commands with the rules on; `none` if the plan has no rule off. */
   readonly control: 'clean' | 'fails' | 'none';
 }
 
-/** The smallest failing run so far. Its control is clean. */
+/** The smallest failing run that shrinking has found so far. Its control run is clean. */
 export interface Shrunk extends Failing {
-  /** For each command of `scenario`, its index among the commands of the find. The others are struck out. */
+  /** For each command of `scenario`, its index among the commands of the original failing run. The other commands were dropped. */
   readonly kept: readonly number[];
-  /** Candidates that were run. */
+  /** The number of candidates that shrinking has run. */
   readonly tries: number;
   readonly events: number;
 }
 
-/** Whether the futures of a moment have the commands that come after it. */
+/** Whether the futures that branch from a moment keep or drop the commands after that moment. */
 export type Later = 'dropped' | 'kept';
 
-/** The futures that branch from one moment. `futureScenario` gives the document of each. */
+/** The results of the futures that branch from one moment. `futureScenario` gives the scenario of each future. */
 export interface Branching {
   readonly at: SimTime;
   /** Whether each future fails. */
@@ -90,40 +96,40 @@ export interface Branching {
 }
 
 export interface Futures {
-  /** Each by time, with the moments that are done. */
+  /** The results with later commands dropped, for the moments that are done, in time order. `kept` is the same with those commands kept. */
   readonly dropped: readonly Branching[];
   readonly kept: readonly Branching[];
   /**
-   * From this moment on all futures fail, with later commands dropped. `command` is the one given just then, if any. Null until it is
-   * known, and where some future escapes to the last.
+   * The moment from which all futures fail, with later commands dropped. `command` is the one given at that moment, if any. Null until the
+   * moment is known, and if some future still escapes at the last moment.
    */
   readonly inevitable: { readonly at: SimTime; readonly command: ScenarioCommand | null } | null;
 }
 
-/** The hunt for what a broken invariant does to users. */
+/** The state of the search for a run in which a broken internal invariant harms users. */
 export interface Harm {
   readonly runs: number;
-  /** Null while nothing has been found. */
+  /** The run in which users notice a violation; null while none has been found. */
   readonly find: Find | null;
   readonly shrunk: Shrunk | null;
 }
 
-/** Never changed: each step of the hunt makes a new one. */
+/** The state of a hunt. It is immutable: each step of the hunt makes a new one. */
 export interface HuntState {
   readonly phase: 'hunting' | 'shrinking' | 'harm' | 'futures' | 'done';
-  /** It was stopped before its end. */
+  /** True if the hunt was stopped before its end. */
   readonly stopped: boolean;
-  /** In the order of the trials, without gaps. */
+  /** One summary for each trial so far, in order and without gaps. */
   readonly dots: readonly Dot[];
-  /** The `from` of a plan that hunts on. */
+  /** The number of the next trial, which is the `from` of a plan that continues this hunt. */
   readonly next: number;
   readonly tried: Tried;
   readonly find: Find | null;
-  /** The first failure of each check whose control failed too: a known hole of the real system, or a bug of Raftide. */
+  /** For each check, the first failure whose control run failed too: a known hole of the real system, or a bug of Raftide. */
   readonly unrelated: readonly Find[];
-  /** There as soon as `find` is. */
+  /** The smallest failing run so far. It is set as soon as `find` is. */
   readonly shrunk: Shrunk | null;
-  /** Null unless the plan asks for it, and nobody would have noticed the find. */
+  /** The search for harm that users can see. Null unless the plan asks for it and no user would have noticed the failure found. */
   readonly harm: Harm | null;
   readonly futures: Futures | null;
 }

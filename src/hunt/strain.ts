@@ -9,10 +9,10 @@ import { withHistoryKept } from './draw/settings.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>>>;
 
-/** The settings whose `group.name` matches, and their value at a level from 0 to 3. */
+/** A pattern for the `group.name` of settings, and a function that gives their value at a level from 0 to 3. */
 type Strain = readonly [RegExp, (level: number, now: number) => number];
 
-/** They go by what the name says of a setting, so a new one takes part without an edit here. */
+/** The ways to strain a scenario's settings. They select settings by name, so a new setting takes part without an edit here. */
 const STRAINS: readonly Strain[] = [
   [/(Quota|Window)Bytes$/, (level) => 1_000 << level],
   [/^(cdc|store)\..*BytesPerS$/, (level) => 2_000 << level],
@@ -21,7 +21,7 @@ const STRAINS: readonly Strain[] = [
   [/\.gc(?!Ttl).*Us$/, (level) => (250 * US_PER_MS) << level],
 ];
 
-/** The settings that are numbers, with their upper bounds. */
+/** The numeric settings, with their upper bounds. */
 const BOUNDED = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([group, settings]) =>
   Object.entries(settings).flatMap(([name, { kind }]) =>
     'max' in kind ? { group, name, max: kind.max } : [],
@@ -29,8 +29,8 @@ const BOUNDED = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([g
 );
 
 /**
- * A trial is too short and too small to fill a quota, to keep a worker busy or to see garbage collected. So this shrinks one or two
- * such limits to its size, or stretches the timeouts that would otherwise cover up a hang.
+ * Returns the scenario with one or two kinds of limit scaled down to a trial's size, or with longer timeouts, which would otherwise hide a
+ * hang. With the defaults, a trial is too short and too small to fill a quota, keep a worker busy or see garbage collected.
  */
 export function strained(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const config = { ...scenario.config } as Groups<unknown>;

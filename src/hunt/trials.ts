@@ -25,11 +25,11 @@ import { canApply } from './features.ts';
 import type { Plot } from './draw/plots.ts';
 import { pick } from './chance.ts';
 
-/** Some stories allow two minutes, and have shown everything after a few seconds. */
+/** The longest that a story runs in a trial. Some stories allow two minutes, but have shown everything after a few seconds. */
 const STORY_MAX_US = 20 * US_PER_S;
 const SEEDS = 1_000_000;
 const REDRAWS_MAX = 100;
-/** What a trial is taken to cost until one of its base has been run. */
+/** The assumed cost of a trial in events, by kind, until a trial from the same source has been run. */
 const GUESSED_EVENTS = {
   script: 6_000,
   incidents: 6_000,
@@ -39,10 +39,10 @@ const GUESSED_EVENTS = {
   races: 3_000,
   leads: 25_000,
 };
-/** What it costs to build a cluster, in events. */
+/** The cost of building a cluster, expressed in simulated events. */
 const BUILDING_EVENTS = 500;
 
-/** What a base has had so far. */
+/** The trials and events spent on one source of trials so far. */
 interface Account {
   readonly base: Base;
   planned: number;
@@ -52,19 +52,22 @@ interface Account {
 
 export interface PlannedTrial {
   readonly job: HuntJob;
-  /** The settings before any were drawn. */
+  /** The scenario's settings before any were randomized. */
   readonly plain: SystemConfig;
-  /** To be told how it went. */
+  /** Call this with the trial's result, so that later trials are planned from it. */
   readonly hear: (played: Played) => void;
 }
 
 /**
- * Plans trials so that each base gets its share of the events: a cheap story is run often, and a costly one seldom. A round depends
- * only on the plan and on the rounds before it.
+ * Plans trials so that each source gets its share of the events: a cheap story is run often, and a costly one seldom. A round of trials
+ * depends only on the plan and on the rounds before it.
  */
 export class Trials {
   private readonly accounts: readonly Account[];
-  /** Kept apart: among the many cheap races, every mark of a capture or a sink would count as rare. */
+  /**
+   * The leads of random scenarios and of races are kept apart: among the many cheap races, every coverage point of a capture or a sink
+   * would count as rare.
+   */
   private readonly leads = { drawn: new Leads(), races: new Leads() };
 
   private constructor(
@@ -83,7 +86,7 @@ export class Trials {
 
   next(trial: number): PlannedTrial {
     if (isUnchanged(this.plan, trial)) return this.unchanged();
-    // The stories on a rule's topic are small and often enough, and a find in one is easier to read.
+    // The first round uses only stories on the rule's topic: they are small and often suffice, and a failure in one is easier to read.
     const isOfStories =
       trial - this.plan.from < ROUND && this.accounts.some(({ base }) => base.use === 'script');
     const account = this.accounts
@@ -105,7 +108,7 @@ export class Trials {
     return { ...this.branching(leads.follow(rng), leads), hear };
   }
 
-  /** A trial that goes on from a moment of an earlier one. */
+  /** Returns a trial that continues from a moment of an earlier trial. */
   branching(
     { scenario, branch }: ReturnType<typeof branchOf>,
     { rare } = this.leads.drawn,
@@ -125,7 +128,8 @@ export class Trials {
 
   private judging({ rules }: ScenarioDoc): Pick<HuntJob, 'goal' | 'checks' | 'control'> {
     const { goal, scenario } = this.plan;
-    // With a fault of its own a system breaks more than what the rule guards.
+    // A rule's `given` settings model a flaw that breaks more than the rule guards, so with those settings only the rule's own checks
+    // judge.
     const remedies = this.rules.some(
       ({ given }) => given !== undefined && (scenario === null || hasSettings(scenario, given)),
     );
@@ -139,7 +143,8 @@ export class Trials {
   private job(base: Exclude<Base, { use: 'leads' }>, turn: number, rng: Rng): Omit<PlannedTrial, 'hear'> {
     const { goal, scenario } = this.plan;
     const plain = scenario ?? this.prepared(this.varied(base, turn, rng));
-    // Without a control, nothing would tell a find from what the strain does by itself.
+    // Strain the settings only if a rule is off. Without a control run, a real failure could not be distinguished from what the strain does
+    // by itself.
     const isStrained = scenario === null && this.rules.length > 0 && turn > 0 && rng.chance(1, 3);
     const drawn = isStrained ? strained(plain, rng) : plain;
     const nemesis = base.use === 'nemesis' || base.use === 'steady' || base.use === 'drawn';
@@ -148,9 +153,9 @@ export class Trials {
       ...this.judging(drawn),
       nemesis,
       rare: this.leads.drawn.rare,
-      // Whoever brings a scenario and no rule asks about that very cluster.
+      // A user who gives a scenario and no rule is asking about that very cluster, so keep its load and settings.
       asGiven: scenario !== null && this.rules.length === 0,
-      // The nemesis heals within seconds, and no lag would grow beyond that.
+      // To reach a lag goal, hold the faults longer: the nemesis heals within seconds, and no lag would grow beyond that.
       hold:
         goal.on === 'lag'
           ? { percent: rng.below(100), us: Math.ceil(goal.aboveMs) * US_PER_MS + US_PER_S }
@@ -159,7 +164,7 @@ export class Trials {
     return { job, plain: base.use === 'drawn' || base.use === 'races' ? WATCHABLE_CONFIG : plain.config };
   }
 
-  /** A script's first trial differs from the story only in its seed. */
+  /** Returns the scenario for the next trial from a source. The first trial of a script differs from its story only in the seed. */
   private varied(base: Exclude<Base, { use: 'leads' }>, turn: number, rng: Rng): ScenarioDoc {
     if (base.use === 'drawn') return this.drawn(base.plots, turn, rng);
     if (base.use === 'races') return drawRace(rng);
@@ -171,9 +176,9 @@ export class Trials {
     return turn === 0 ? shortened(scenario) : vary(shortened(scenario), others, rng);
   }
 
-  /** Draws again, with the next plot, while the scenario lacks the feature that the rules need. */
+  /** Draws a random scenario, and draws again with the next plot as long as the scenario lacks the feature that the rules need. */
   private drawn(plots: readonly Plot[], turn: number, rng: Rng): ScenarioDoc {
-    // Each series begins with another plot, since a short hunt does not get round to all equally often.
+    // The first plot depends on the seed, since a short hunt does not use all plots equally often.
     const first = this.plan.seed + this.plan.from + turn;
     for (let again = 0; ; again++) {
       const plot = must(plots[(first + again) % plots.length], 'a plot');
@@ -182,7 +187,10 @@ export class Trials {
     }
   }
 
-  /** A story of the library, with no rule off but the plan's, and with the settings without which those do not matter. */
+  /**
+   * Returns a story of the library with its own disabled rules switched back on, and with the settings that the plan's rules need in order
+   * to matter.
+   */
   private prepared(story: ScenarioDoc): ScenarioDoc {
     const scenario = { ...story, rules: { ...story.rules, off: [] } };
     const given = this.rules.flatMap((rule) => rule.given ?? []);
@@ -195,7 +203,7 @@ export class Trials {
   }
 }
 
-/** The rules that are off in a plan. Fails with one line for an id that is none of ours. */
+/** Returns the rules that a plan switches off. Fails with a one-line message for an unknown id. */
 export function rulesOf({ off }: HuntPlan): Result<readonly RuleSpec[]> {
   const unknown = off.find((id) => !RULE_IDS.includes(id));
   if (unknown === undefined) return ok(RULES.filter(({ id }) => off.includes(id)));
@@ -207,7 +215,10 @@ function hasSettings(scenario: ScenarioDoc, settings: readonly string[]): boolea
   return set.ok && samePlain(set.value.config, scenario.config);
 }
 
-/** The events that a base will have had in the middle of its next trial, per share: the lowest goes next. */
+/**
+ * Returns the events that a source will have used halfway through its next trial, divided by its share. The source with the lowest value
+ * goes next.
+ */
 function dueAt({ base, planned, runs, events }: Account): number {
   return ((planned + 0.5) * (runs === 0 ? GUESSED_EVENTS[base.use] : events / runs)) / base.share;
 }

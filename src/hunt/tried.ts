@@ -2,16 +2,16 @@ import type { SometimesId } from '../model/sometimes.ts';
 import { SOMETIMES_IDS } from '../model/sometimes.ts';
 import type { Counts, Played } from './job.ts';
 
-/** What some trials have covered. It says how much a hunt without a find is worth. */
+/** The coverage of some trials, which shows how much a hunt that finds no failure is worth. */
 export interface Tried {
   readonly runs: number;
-  /** Counts against the plan's budget. */
+  /** The number of simulated events, which counts against the plan's budget. */
   readonly events: number;
   readonly deeds: Counts;
   readonly paths: Counts;
-  /** The runs that were judged to their end. */
+  /** The number of runs that were judged to their end. */
   readonly judged: number;
-  /** How many runs reached each "sometimes" mark. */
+  /** How many runs reached each coverage point. */
   readonly marks: Counts;
 }
 
@@ -20,7 +20,7 @@ export const NOTHING_TRIED: Tried = { runs: 0, events: 0, deeds: {}, paths: {}, 
 export function triedIn(played: Played): Tried {
   return {
     runs: 1,
-    // A run without events still takes its turn, so that every budget runs out.
+    // A run without events still counts as one, so that every budget runs out.
     events: Math.max(1, played.events),
     deeds: played.actions,
     paths: played.paths,

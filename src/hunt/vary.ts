@@ -12,15 +12,15 @@ import { unitsOf } from './shrink.ts';
 type Change = (scenario: ScenarioDoc, rng: Rng, others: readonly ScenarioDoc[]) => ScenarioDoc;
 
 const CHANGES_MAX = 3;
-/** The cluster has elected its leaders by then. */
+/** The time by which a cluster has elected its leaders. */
 const STARTED_US = 600 * US_PER_MS;
-/** A run goes on for so long after its only incident. */
+/** The choices for how long a run continues after its only incident. */
 const AFTERMATHS_US = [2 * US_PER_S, 6 * US_PER_S];
-/** A light load has at most so many threads, with at least this pause. */
+/** A light load has at most this many threads, with at least this think time. */
 const LIGHT = { threads: 2, thinkUs: 150 * US_PER_MS };
 
 /**
- * A few random changes to a story's script and load, with commands borrowed from `others`. A change that makes the document invalid
+ * Makes a few random changes to a story's script and load, with commands borrowed from `others`. A change that makes the scenario invalid
  * is left out; a command that proves impossible is refused in the run, and does nothing.
  */
 export function vary(scenario: ScenarioDoc, others: readonly ScenarioDoc[], rng: Rng): ScenarioDoc {
@@ -31,8 +31,8 @@ export function vary(scenario: ScenarioDoc, others: readonly ScenarioDoc[], rng:
 }
 
 /**
- * The story's cluster under load, with one incident in place of its script. The checks of liveness are silent while several things are
- * wrong, and the nemesis heals too soon for them.
+ * Returns the story's cluster under load, with one incident in place of its script. Liveness checks need this: they are silent while
+ * several things are wrong, and the nemesis heals too soon for them.
  */
 export function withOneIncident(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const commands = incident(scenario, rng);
@@ -55,7 +55,7 @@ export function withOneIncident(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   return ifValid(inserted(rng.chance(1, 3) ? addBurst(calm, at, rng) : calm, commands, at), scenario);
 }
 
-/** Heavy traffic for the half second around `at`: it empties caches and fills queues, and costs too much for a whole run. */
+/** Adds heavy traffic for the half second around `at`. Such traffic empties caches and fills queues, but costs too much for a whole run. */
 function addBurst(scenario: ScenarioDoc, at: SimTime, rng: Rng): ScenarioDoc {
   const burst = {
     ...DEFAULT_MIXED,
@@ -69,7 +69,10 @@ function addBurst(scenario: ScenarioDoc, at: SimTime, rng: Rng): ScenarioDoc {
   return ifValid({ ...scenario, workload: [...scenario.workload, burst] }, scenario);
 }
 
-/** The beginning of a story's script, with a load, and long enough for the nemesis, which keeps to the first half of a run. */
+/**
+ * Prepares a story for the nemesis: all or the beginning of its script, with a load, and twice as long, since the nemesis acts only in the
+ * first half of a run.
+ */
 export function forNemesis(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   const commands = scenario.commands.slice(
     0,
@@ -83,7 +86,7 @@ function ifValid(changed: ScenarioDoc, otherwise: ScenarioDoc): ScenarioDoc {
   return validate(changed) === null ? changed : otherwise;
 }
 
-/** Shortly before or after a command of the script, since that is where the story is delicate. */
+/** Draws a time shortly before or after a command of the script, since that is where a story is most sensitive. */
 function moment({ commands, untilUs }: ScenarioDoc, rng: Rng): SimTime {
   if (commands.length === 0) return rng.between(Math.min(STARTED_US, untilUs >> 1), untilUs >> 1);
   return pick(commands, rng).at + (rng.chance(1, 2) ? span(rng) : -span(rng));
@@ -94,14 +97,14 @@ function withCommands(scenario: ScenarioDoc, commands: readonly ScenarioCommand[
   return { ...scenario, commands: inOrder(within.map((each) => ({ ...each, at: Math.max(0, each.at) }))) };
 }
 
-/** A fault with its healing, a crash with its restart, or a single command. */
+/** Picks a random unit of the script: a fault with its healing, a crash with its restart, or a single command. */
 function someUnit({ commands }: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
   if (commands.length === 0) return [];
   const unit = pick(unitsOf(commands), rng);
   return commands.filter((_, i) => unit.includes(i));
 }
 
-/** Adds commands so that the first comes at `at`, with names for their faults that the script does not have. */
+/** Adds commands to a script so that the first comes at `at`, and gives their faults ids that the script does not use. */
 function inserted(scenario: ScenarioDoc, commands: readonly ScenarioCommand[], at: SimTime): ScenarioDoc {
   const by = Math.max(0, at) - (commands[0]?.at ?? 0);
   const moved = commands.map((each) =>
@@ -112,7 +115,7 @@ function inserted(scenario: ScenarioDoc, commands: readonly ScenarioCommand[], a
   return withCommands(scenario, [...scenario.commands, ...moved]);
 }
 
-/** Moves one command, or one and all that follow it. */
+/** Shifts the time of one command, or of one command and all that follow it. */
 const shift: Change = (scenario, rng) => {
   const first = rng.below(Math.max(1, scenario.commands.length));
   const last = rng.chance(1, 2) ? first : Infinity;
@@ -130,7 +133,7 @@ const drop: Change = (scenario, rng) => {
 
 const repeat: Change = (scenario, rng) => inserted(scenario, someUnit(scenario, rng), moment(scenario, rng));
 
-/** Takes over a part of another story's script, or all of it. */
+/** Inserts a part of another story's script, or all of it. */
 const borrow: Change = (scenario, rng, others) => {
   const other = pick(others, rng);
   return inserted(scenario, rng.chance(1, 4) ? other.commands : someUnit(other, rng), moment(scenario, rng));
@@ -139,7 +142,10 @@ const borrow: Change = (scenario, rng, others) => {
 const addIncident: Change = (scenario, rng) =>
   inserted(scenario, incident(scenario, rng), moment(scenario, rng));
 
-/** Another operation on the same Region, or another hindrance of the same process. What follows an operation waits for its last step. */
+/**
+ * Replaces an operation with another on the same Region, or a fault with another of the same process. Later commands are delayed until the
+ * new operation's last step.
+ */
 const replace: Change = (scenario, rng) => {
   const unit = someUnit(scenario, rng);
   const [first] = unit;
@@ -153,7 +159,7 @@ const replace: Change = (scenario, rng) => {
   return inserted({ ...scenario, commands: rest, untilUs: scenario.untilUs + longerUs }, instead, first.at);
 };
 
-/** Clients that read and write a few keys all the time notice what a script's single put does not. */
+/** Adds clients that read and write a few keys all the time, and so notice what a script's single put does not. */
 function addLoad(scenario: ScenarioDoc, rng: Rng, leastThinkUs = US_PER_S / 20): ScenarioDoc {
   const load = {
     ...DEFAULT_MIXED,

@@ -6,7 +6,7 @@ import { UNTOUCHED_US } from './config.ts';
 import type { Group } from './reduce.ts';
 import { hasMajority } from '../voting.ts';
 
-/** The captions of the run. They tie its Regions to the real ones, which have other numbers. */
+/** Returns the captions of an imported cluster's run. The captions relate the simulated Regions to the real ones, which have other ids. */
 export function beatsOf(
   imported: ImportedCluster,
   groups: readonly Group[],
@@ -47,7 +47,7 @@ function outageCaption(
   words: Words,
   outage: Outage,
 ): string {
-  // In a run, replicas on living stores answer, and joint changes are over.
+  // In the simulation, replicas on live stores respond, and joint consensus changes are complete.
   const stopped = groups.filter(
     ({ representative }) =>
       !hasMajority({ ...representative, down: [], outgoing: [] }, imported, (store) =>

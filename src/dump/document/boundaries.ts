@@ -2,17 +2,17 @@ import { isRecordKey } from '../../model/record-key.ts';
 import { decoded, printable, tableKey, tableOf } from '../keys.ts';
 
 /**
- * Region boundaries as keys of a document: printable, short, in the same order, and in the same tables (`tableOfBoundary`). Behind
- * each there is room for the keys of the load, which add `!` and a number.
+ * Converts Region boundaries to the keys of a scenario: printable, short, in the same order, and in the same tables (`tableOfBoundary`).
+ * After each boundary there is room for the workload's keys, which append `!` and a number.
  */
 
 const CHARS_MAX = 100;
-/** TiDB numbers some system tables down from 2^48: they must not widen the ids of all others. */
+/** Table ids from here on are system tables, which TiDB numbers down from 2^48. Their ids must not widen the padding of all other ids. */
 const SYSTEM_TABLES = 100_000_000_000_000;
 
 const padded = (value: number, most: number): string => String(value).padStart(String(most).length, '0');
 
-/** Only the rank of each key and of its table is left. */
+/** Returns anonymous keys that keep only the rank of each key and of its table. */
 export function numberedKeys(keys: readonly string[]): string[] {
   let tables = 0;
   return keys.map((key, i) => {
@@ -23,7 +23,7 @@ export function numberedKeys(keys: readonly string[]): string[] {
   });
 }
 
-/** The most readable spelling that keeps the order; null when none does. */
+/** Returns the keys in the most readable spelling that keeps their order; null if no spelling does. */
 export function spelledKeys(keys: readonly string[]): string[] | null {
   const userKeys = withoutCommonKeyspace(keys.map(decoded));
   const hasTables = keys.some((key) => tableOf(key) !== '');
@@ -44,7 +44,10 @@ export function spelledKeys(keys: readonly string[]): string[] | null {
   );
 }
 
-/** API V2 puts `r` or `x` and three bytes before a key. Three letters there are a word, such as `report`. */
+/**
+ * Returns a key's API V2 prefix (`r` or `x` and three bytes), or ''. If the three bytes are printable, they are taken as part of a word,
+ * such as `report`.
+ */
 function keyspaceOf(userKey: string): string {
   return /^7[28].{6}/.test(userKey) && printable(userKey.slice(2, 8)) === null ? userKey.slice(0, 8) : '';
 }

@@ -12,20 +12,23 @@ const SCHEDULERS = [
   ['balance-region', 'balance-region-scheduler'],
   ['hot-region', 'balance-hot-region-scheduler'],
 ] as const;
-/** From here on idle Regions hibernate, as real ones do: their heartbeats would be most of the work. */
+/** With at least this many Regions, idle ones hibernate, as real ones do: their heartbeats would be most of the simulation's work. */
 const HIBERNATE_FROM = 200;
 
-/** PD's first round comes after this. Until then the cluster is the one of the dump. */
+/** The time of PD's first scheduling round. Until then the simulated cluster is exactly the imported one. */
 export const UNTOUCHED_US = US_PER_S;
 
-/** The settings of the dump, with the fast clocks of stories, for a run with so many Regions. Joined ones have sizes and counts that PD must not act on. */
+/**
+ * Returns the imported settings with the fast timers of stories, for a run with `regions` Regions. If Regions were grouped, PD must not act
+ * on their sizes and counts.
+ */
 export function configOf(imported: ImportedCluster, regions: number): SystemConfig {
   const isReduced = regions < imported.regions.length;
   const { settings } = imported;
   const { pd, store, raft } = WATCHABLE_CONFIG;
   // Without sizes every Region would look empty.
   const hasSizes = imported.regions.some(({ mib }) => mib > 0);
-  // With halt-scheduling PD begins no operator of any kind.
+  // With halt-scheduling, PD starts no operator of any kind.
   const limit = (value: number): number => (settings.isHalted ? 0 : Math.min(Math.floor(value), 1_000_000));
   const permille = (ratio: number): number => Math.min(1_000, Math.max(0, Math.round(1_000 * ratio)));
   const lowSpacePermille = Math.max(1, permille(settings.lowSpaceRatio));
@@ -43,7 +46,7 @@ export function configOf(imported: ImportedCluster, regions: number): SystemConf
         'joint-state-checker',
       ]),
       patrolUs: UNTOUCHED_US,
-      // The real PD has been running for long.
+      // The real PD has been running for a long time, so merges need not wait.
       splitMergeIntervalUs: 0,
       maxStoreDownUs: Math.min(
         LIMITS.untilUs,

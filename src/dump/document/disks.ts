@@ -5,7 +5,10 @@ import { holdingsOf } from '../plan/disks.ts';
 import { type Group, totalsByStore } from './reduce.ts';
 
 export interface Disks {
-  /** Empty unless the texts give the disks of all stores that are Up: a score with a disk cannot be compared with one without. */
+  /**
+   * The disk of each store. Empty unless the texts give the disks of all stores that are Up: PD's score of a store with a disk cannot be
+   * compared with the score of one without.
+   */
   readonly byStore: ReadonlyMap<number, DiskSpec>;
   /** Bytes of a snapshot for each byte that PD counts. A store's files are at least as large as its snapshots. */
   readonly inSnapshot: number;
@@ -14,14 +17,17 @@ export interface Disks {
 const RATIO_MAX = 1_000_000;
 const RATIO_STEPS = 100_000;
 
-/** Each store begins with its real free space, also where joined Regions give it a little more or less data than it has. */
+/**
+ * Returns the simulated disks. Each store starts with its real free space, even if grouping Regions gives it a little more or less data
+ * than it really has.
+ */
 export function disksOf(imported: ImportedCluster, groups: readonly Group[]): Disks {
   const sizes = totalsByStore(groups, Number);
   const { byStore, inSnapshot } = holdingsOf(imported, 'all');
   const specs = [...byStore].flatMap(([id, { disk, onDisk, isGuessed }]): [number, DiskSpec][] => {
     if (disk === null) return [];
     const capacityMib = Math.min(LIMITS.diskMib, Math.max(1, Math.round(disk.capacityMib)));
-    // Without `used_size` the other files may be anybody's, and replicas are taken to need at most their own size.
+    // Without `used_size`, the used space may belong to other files, so replicas are assumed to need at most their own size.
     const ratio = Math.round(Math.min(isGuessed ? 1 : RATIO_MAX, onDisk) * RATIO_STEPS) / RATIO_STEPS;
     const otherMib = Math.round(capacityMib - disk.availableMib - ratio * (sizes.get(id) ?? 0));
     return [

@@ -25,16 +25,16 @@ import { rehearsalOf } from './rehearsal.ts';
 import { limitsOf, ownLimits } from './store-limits.ts';
 
 export interface Wishes {
-  /** Names of zones and keys stay. Addresses and changefeeds never enter a document. */
+  /** Keeps the real names of zones and keys in the scenario. Addresses and changefeeds are never included. */
   readonly keepNames?: boolean;
   readonly outage?: Outage | undefined;
-  /** The run rehearses this plan, which was made from the same dump. */
+  /** A plan for the run to rehearse, made from the same imported cluster. */
   readonly plan?: Plan | undefined;
   /** The language of the title and the captions. */
   readonly words?: Words;
 }
 
-/** A scenario and where it differs from the real cluster, or why there is none. */
+/** A scenario with notes on how it differs from the real cluster, or the reason why none could be built. */
 export type Simulation =
   | { readonly scenario: ScenarioDoc; readonly notes: readonly Sentence[] }
   | { readonly scenario: null; readonly why: Sentence };
@@ -42,12 +42,12 @@ export type Simulation =
 const PD_MEMBERS_MAX = 5;
 const UNTIL_US = 30 * US_PER_S;
 const REHEARSAL_THREADS = 8;
-/** The sum of the weights of the load. */
+/** The sum of the weights of the workload's key ranges. */
 const WEIGHTS = 100_000;
 /** The highest region weight that a document takes. */
 const WEIGHT_MAX = 1_000_000;
 
-/** The cluster of a dump as a scenario: replicas and leaders stand where they are. */
+/** Converts an imported cluster to a scenario, with replicas and leaders on the same stores as in reality. */
 export function simulationOf(
   pasted: ImportedCluster,
   { keepNames = false, outage, plan, words = english }: Wishes = {},
@@ -65,7 +65,7 @@ export function simulationOf(
   const splitKeys = spelled ?? numberedKeys(starts);
   const zones = zonesOf(imported, keepNames);
   const { idOf, nameOf } = zones;
-  // Clients and PD's first member stand where they can watch the outage.
+  // Clients and PD's first member are placed outside the failing zone, so that they can observe the outage.
   const homes = zones.names
     .toSorted((a, b) => Number(a === outage?.zone) - Number(b === outage?.zone))
     .map(idOf);
@@ -74,7 +74,7 @@ export function simulationOf(
   const dead = stores.filter((id) => isDead(id, imported));
   const leaving = leavingOf(listed, plan);
   const { labelsOf, ...placement } = placementOf(imported, groups, splitKeys, zones.areOwn ? idOf : null);
-  // A plan counts the repair of their replicas, so its rehearsal does not wait for max-store-down-time again.
+  // A plan counts the repair of the replicas on Down stores, so its rehearsal does not wait for max-store-down-time again.
   const down = plan === undefined ? [] : idsOf(listed.filter((store) => isDown(store, imported)));
   const disks = disksOf(imported, groups);
   const usual = configOf(imported, groups.length);
@@ -152,7 +152,7 @@ function whyNoSimulation(
   stores: readonly number[],
   plan: Plan | undefined,
 ): Sentence | null {
-  // The run of a refused change would end at once, as if it were done.
+  // If PD refuses the change, its run would end at once, as if the change were complete.
   if (plan?.refusal) return ['plan.refused', plan.refusal.stores];
   if (
     imported.tikv.length === 0 ||
@@ -160,7 +160,7 @@ function whyNoSimulation(
   )
     return ['run.needs-stores'];
   const keyless = imported.regions.find(({ start }) => start === null);
-  // Tables and excerpts, which say whether they lack roles, never had keys.
+  // Regions from SQL tables and excerpts, which set `lacks.roles`, never had keys, so missing keys are no error there.
   if (keyless !== undefined && keyless.lacks?.roles === undefined) return ['run.needs-keys', keyless.id];
   if (!imported.whole.has('region')) return ['run.needs-regions'];
   if (!voting.some((id) => imported.stores.has(id))) return ['run.other-cluster'];
@@ -179,9 +179,9 @@ function headingOf(
 
 /** The real zones that are simulated, with the id and the name that each gets. */
 interface Zones {
-  /** Only '' where there are more than a scenario can have. */
+  /** The real names of the zones; just '' if there are more zones than a scenario can have. */
   readonly names: readonly string[];
-  /** Every store has a zone, and each zone is simulated as one of its own. */
+  /** True if every store has a zone, and each real zone is simulated as a separate zone. */
   readonly areOwn: boolean;
   readonly idOf: (zone: string) => string;
   readonly nameOf: (zone: string) => string;
@@ -205,7 +205,7 @@ function renamedZones({ names, nameOf }: Zones, keepNames: boolean): Sentence | 
   return renamed.length > 0 && ['run.renamed', renamed.map((zone) => `${zone} → ${nameOf(zone)}`).join(', ')];
 }
 
-/** PD's members stand in their real zones if all are known. Otherwise an odd number of them is spread over `homes`. */
+/** Places PD's members in their real zones if all of those are known. Otherwise an odd number of members is spread over `homes`. */
 function pdOf(imported: ImportedCluster, { names, idOf }: Zones, homes: readonly string[]) {
   const real = imported.members.map((member) => zoneOfMember(member, imported));
   const isKnown =
@@ -236,8 +236,8 @@ function diskNote({ byStore }: Disks, { stores }: ImportedCluster): Sentence | f
 }
 
 /**
- * A plan counts replicas on stores that PD has removed as lost, and a rolling restart is rehearsed without any move. A Down store that
- * the plan does not remove is not Offline.
+ * Returns the stores that are Offline in the run. A plan counts replicas on stores that PD has removed as lost, and a rolling restart is
+ * rehearsed without any move. A Down store that the plan does not remove is not Offline.
  */
 function leavingOf(listed: readonly Store[], plan: Plan | undefined): readonly number[] {
   if (plan === undefined) return idsOf(listed.filter(({ state }) => state === 'Offline'));
@@ -263,7 +263,7 @@ function outageCommands(
   return kills(UNTOUCHED_US, here(stores.filter((id) => !dead.includes(id))));
 }
 
-/** `here` gives the simulated stores for real ones. */
+/** Converts a group of real Regions to one simulated Region. `here` maps real store ids to simulated ones. */
 function regionOf(
   group: Group,
   here: (ids: readonly number[]) => number[],
@@ -289,7 +289,7 @@ function regionOf(
 }
 
 function workloadOf(ranges: ReturnType<typeof rangesOf>, plan: Plan | undefined) {
-  // A rehearsal is longer, and runs faster while most Regions hibernate.
+  // A rehearsal is longer than a plain run, and simulates faster while most Regions hibernate, so it gets few threads.
   const extent = plan === undefined ? { endAtUs: UNTIL_US - 5 * US_PER_S } : { threads: REHEARSAL_THREADS };
   return { kind: 'ranges', id: 'load', ranges, ...extent };
 }
@@ -305,7 +305,7 @@ function rangesOf(groups: readonly Group[], splitKeys: readonly string[], import
     .filter(({ puts, gets }) => puts + gets > 0);
 }
 
-/** What a simulation leaves out or has to assume. */
+/** Returns notes on what the simulation leaves out or has to assume. */
 function departures(
   imported: ImportedCluster,
   stores: readonly number[],

@@ -8,19 +8,20 @@ import { unique } from '../lists.ts';
 import { simulatedRules } from '../simulated-rules.ts';
 import type { Group } from './reduce.ts';
 
-/** Names of labels that tell nothing about their owner. */
+/** Label names so common that they reveal nothing about the cluster's owner, and need no anonymizing. */
 const COMMON_LABELS = ['region', 'dc', 'rack', 'host', 'disk', 'engine', 'exclusive'];
 
 interface Placement {
-  /** Absent where PD's default rule over zones says it all. */
+  /** Absent if PD's default rule, with isolation by zone, describes the placement fully. */
   readonly placement?: PlacementSpec;
-  /** Those that the rules ask about, and whether it has a special use. */
+  /** Returns the labels of a store that the rules refer to, plus `specialUse` if the store is reserved. */
   labelsOf(store: number): Labels;
 }
 
 /**
- * The rules in force, over the boundaries of the document. Each is written once for every run of Regions that it applies to, so groups
- * and overrides are resolved. Names and values of labels are replaced by numbers. `azOf` is null where the document's zones are not those of the label.
+ * Converts the placement rules in force to rules over the scenario's boundaries. A rule is written once for each run of consecutive Regions
+ * that it applies to, so rule groups and overrides are resolved. Label names and values are replaced by numbers. `zoneOf` is null if the
+ * scenario's zones are not those of the zone label.
  */
 export function placementOf(
   imported: ImportedCluster,
@@ -107,7 +108,7 @@ export function placementOf(
     only.count === imported.settings.maxReplicas;
   if (!isPlain) return { placement: { rules }, labelsOf };
   const { locationLabels = [], isolationLevel } = only;
-  // In a single zone, isolation by zones is none.
+  // With a single zone, isolation by zone is the same as no isolation.
   const isByZone =
     locationLabels.join() === 'zone' || (locationLabels.length === 0 && imported.zones.size === 1);
   if (isByZone && isolationLevel === undefined) return { labelsOf };

@@ -5,10 +5,10 @@ import { add, highest, sum } from '../lists.ts';
 import type { Region } from '../read/reading.ts';
 import { hasMajority } from '../voting.ts';
 
-/** Neighbours that one simulated Region stands for. */
+/** Adjacent real Regions that one simulated Region represents. */
 export interface Group {
   readonly members: readonly [Region, ...Region[]];
-  /** The member whose replicas and leader it takes. */
+  /** The member whose replicas and leader the simulated Region takes. */
   readonly representative: Region;
 }
 
@@ -18,7 +18,7 @@ export const groupMib = ({ members }: Group): number =>
     sum(members, ({ mib }) => mib),
   );
 
-/** For each store, the sum over the groups that have a replica on it. */
+/** For each store, sums `of` over the Region groups that have a replica on that store. */
 export function totalsByStore(
   groups: readonly Group[],
   of: (mib: number, store: number) => number,
@@ -33,7 +33,10 @@ export function totalsByStore(
 
 const flowOf = ({ written, read }: Region): number => written + read;
 
-/** At most `limit` groups, in key order. `alone` were kept apart on purpose; the others have up to `groupSize` members. */
+/**
+ * Combines the Regions into at most `limit` groups, in key order. `alone` counts the Regions that were kept apart on purpose; the other
+ * groups have up to `groupSize` members.
+ */
 export function reduce(
   imported: ImportedCluster,
   limit: number,
@@ -47,7 +50,7 @@ export function reduce(
       groupSize: 1,
     };
   const alone = standingOut(imported, limit, dying);
-  // Each Region that stays alone may also cut one group in two.
+  // Each Region that is kept apart may also split one group in two.
   const groupSize = Math.ceil((regions.length - alone.size) / (limit - 2 * alone.size));
   const runs: [Region, ...Region[]][] = [];
   for (const region of regions) {
@@ -59,7 +62,10 @@ export function reduce(
   return { groups: arranged(runs, regions), alone: alone.size, groupSize };
 }
 
-/** Regions that stop with `dying`, that stand still, that one zone would stop, or that have more flow than a whole group: a twentieth of `limit` of each. */
+/**
+ * Returns the Regions to keep apart: those that lose their majority with `dying`, are already unavailable, depend on one zone, or have more
+ * traffic than an average group. Each kind gets at most a twentieth of `limit`.
+ */
 function standingOut(imported: ImportedCluster, limit: number, dying: readonly number[]): Set<Region> {
   const { regions } = imported;
   const groupFlow = sum(regions, flowOf) / limit;
@@ -76,12 +82,15 @@ function standingOut(imported: ImportedCluster, limit: number, dying: readonly n
   return new Set(kinds.flatMap((kind) => kind.slice(0, Math.floor(limit / 20))));
 }
 
-/** Error diffusion: each group takes after the member that best pays what stores are owed so far, so rounding does not add up. */
+/**
+ * Picks each group's representative by error diffusion: the member that best corrects the stores' shares so far, so that rounding errors do
+ * not add up.
+ */
 function arranged(runs: readonly Group['members'][], all: readonly Region[]): Group[] {
   const meanWritten = sum(all, ({ written }) => written) / all.length || 1;
   const meanRead = sum(all, ({ read }) => read) / all.length || 1;
   const meanMib = sum(all, ({ mib }) => mib) / all.length || 1;
-  /** What stores get when a Region's arrangement stands for so many Regions, with so much flow and data. */
+  /** Returns what each store gets if this Region's placement represents `count` Regions with the given traffic and size. */
   const shares = (
     { leader, voters, learners }: Region,
     count: number,
@@ -110,7 +119,7 @@ function arranged(runs: readonly Group['members'][], all: readonly Region[]): Gr
       sum(members, ({ read }) => read),
       sum(members, ({ mib }) => mib),
     ] as const;
-    // By how much the squares of all debts fall.
+    // How much the sum of the squared errors falls if this member is the representative.
     const gain = (member: Region): number =>
       sum(shares(member, ...totals), ([what, share]) => share * (2 * (owed.get(what) ?? 0) - share));
     const representative = highest(members, gain) ?? members[0];

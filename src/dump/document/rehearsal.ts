@@ -16,18 +16,24 @@ import type { RunLimits } from './store-limits.ts';
 
 /** A rehearsal is sped up until it takes about this long. */
 const AIM_S = 12;
-/** Balancing begins one move a round. A rehearsal leaves it two rounds for each, so that the limits decide and not the rounds. */
+/**
+ * The interval of PD's rounds in a rehearsal. Balancing starts one move per round, and a rehearsal allows two rounds per move, so that the
+ * limits set the pace and not the rounds.
+ */
 const ROUND_MS = 25;
 const ROUNDS_PER_MOVE = 2;
-/** A restart is sped up as elections and heartbeats are, unless it would then take more than half of a run. */
+/**
+ * A rolling restart is sped up by the same factor as elections and heartbeats, or by more if it would otherwise take over half of the
+ * longest run.
+ */
 const RESTART_SPEEDUP = 10;
 const RESTART_AIM_S = 1_800;
-/** How many seconds one second may stand for: figures that an operator converts at a glance. */
+/** The allowed speedups, in real seconds per simulated second: round numbers that an operator can convert at a glance. */
 const SPEEDUPS = [
   1, 2, 3, 5, 10, 15, 20, 30, 60, 120, 180, 300, 600, 900, 1_200, 1_800, 3_600, 7_200, 14_400, 43_200, 86_400,
 ];
 
-/** The most bytes a second that a setting takes. */
+/** The highest rate that a setting accepts, in bytes per second. */
 const RATE_MAX = 1_048_576 * MIB;
 
 type Parts = Pick<ScenarioDoc, 'config' | 'commands' | 'untilUs' | 'rate'> & {
@@ -37,8 +43,8 @@ type Parts = Pick<ScenarioDoc, 'config' | 'commands' | 'untilUs' | 'rate'> & {
 };
 
 /**
- * What makes the scenario of a changed cluster a rehearsal of its plan. Store limits and the rates of snapshots, disks and links are all
- * `speedup` times higher, so whatever decides in the real cluster decides here too.
+ * Returns the parts of a scenario that make it a rehearsal of a plan. Store limits and the rates of snapshots, disks and links are all
+ * `speedup` times higher, so the real cluster's bottleneck is also the rehearsal's.
  */
 export function rehearsalOf(
   plan: Plan,
@@ -58,14 +64,14 @@ export function rehearsalOf(
   const faster = (rate: number): number => Math.floor(Math.min(RATE_MAX, (rate * speedup) / inSnapshot));
   const limits = limitsOf(changed, groups, speedup);
   const downUs = change.restartMs === null ? null : Math.ceil((change.restartMs * US_PER_MS) / speedup);
-  // The simulated PD has no switch for each kind of repair. It rests where they leave nothing to do.
+  // The simulated PD has no switch for each kind of repair. Its repairs are all off if the real switches leave nothing to move.
   const repairs = downUs === null && (moves > 0 || changed.settings.repairsOff.length === 0);
   const kept =
     downUs === null
       ? ['balance-leader', 'rule-checker', 'joint-state-checker']
       : ['balance-leader', 'joint-state-checker'];
 
-  // PD's first round comes after a second, as much as a store limit saves up. No run is therefore quicker than its plan.
+  // PD's first round comes after one second, which is as long as a store limit accumulates tokens. So no run is quicker than its plan.
   const at = 0.9 * UNTOUCHED_US;
   const commands = holding<ScenarioCommand>([
     {
@@ -105,7 +111,10 @@ export function rehearsalOf(
   };
 }
 
-/** A store limit lets its first Region pass at once. A joined one stands for many, so PD begins when the limit that decides has saved up for them. */
+/**
+ * Returns when PD's first round should come. A store limit lets its first Region pass at once, but a grouped Region represents many, so PD
+ * waits until the bottleneck limit has accumulated tokens for them.
+ */
 function firstRoundUs({ limit, stores }: Plan['least'], limits: RunLimits): number {
   if (limit !== 'add-peer' && limit !== 'remove-peer') return UNTOUCHED_US;
   const lowest = Math.min(

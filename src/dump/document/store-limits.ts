@@ -7,19 +7,22 @@ import { costOf, LIFTED, removalCostOf } from '../store-limit.ts';
 import { groupMib, totalsByStore } from './reduce.ts';
 import type { Group } from './reduce.ts';
 
-/** The store limits of a run, each a minute. */
+/** The store limits of a run, in replicas per minute. */
 export interface RunLimits {
-  /** That of most stores. */
+  /** The default store limit of the run, which is that of most stores. */
   readonly usual: number;
   of(store: number): Required<StoreLimits>;
 }
 
 const LIMIT_MAX = LIMITS.storeLimit.max;
 const STEPS = 1 / LIMITS.storeLimit.min;
-/** The usual limit is a whole number. It stands for a store's own if that is at most so much higher. */
+/** The run's default store limit is a whole number. It replaces a store's own limit if that is higher by at most this factor. */
 const CLOSE = 1.02;
 
-/** The real limits, `speedup` times higher. A joined Region uses a limit once for all its members, so the limits are lowered to match. */
+/**
+ * Returns the real store limits, `speedup` times higher. A grouped Region is charged once for all its members, so the limits are lowered to
+ * match.
+ */
 export function limitsOf(imported: ImportedCluster, groups: readonly Group[], speedup: number): RunLimits {
   const { regions, settings, storeLimits, stores, tikv } = imported;
   const share = sum(groups, (group) => costOf(groupMib(group))) / sum(regions, ({ mib }) => costOf(mib)) || 1;
@@ -27,7 +30,7 @@ export function limitsOf(imported: ImportedCluster, groups: readonly Group[], sp
     settings.usesStoreLimits && real < LIMIT_MAX
       ? Math.min(LIMIT_MAX, Math.max(1, Math.floor(real * speedup * by * STEPS)) / STEPS)
       : LIMIT_MAX;
-  // A store that is emptied gives all its replicas, so its own share is known.
+  // A store that is being emptied loses all its replicas, so its own ratio of grouped to real cost is known.
   const costThere = (mib: number, id: number): number => {
     const store = stores.get(id);
     return removalCostOf(mib, store !== undefined && isDown(store, imported));
@@ -49,7 +52,7 @@ export function limitsOf(imported: ImportedCluster, groups: readonly Group[], sp
   };
 }
 
-/** What a document must say of a store's limits. Where it says nothing, that on removals from an Offline store is lifted. */
+/** Returns the limits of a store that differ from a scenario's defaults. By default, an Offline store's limit on removals is lifted. */
 export function ownLimits(limits: RunLimits, store: number, isOffline: boolean): { limits?: StoreLimits } {
   const { addPeer, removePeer } = limits.of(store);
   const isUsual = (limit: number): boolean => limit >= limits.usual && limit <= CLOSE * limits.usual;

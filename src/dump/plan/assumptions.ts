@@ -7,7 +7,7 @@ import type { Sentence } from '../words/index.ts';
 import { usualMib } from './changed.ts';
 import type { Plan } from './index.ts';
 
-/** What a plan takes for granted where the texts are silent. */
+/** Returns a sentence for each thing that a plan assumes because the pasted texts do not say. */
 export function assumptions({
   imported,
   changed,

@@ -5,18 +5,19 @@ import { Clock } from './clock.ts';
 import { type Copy, isLed, type Layout, leaderOf, type Placed } from './layout.ts';
 import type { Site } from './site.ts';
 
-/** PD tries Regions at random too, and gives up on a pair of stores much sooner. */
+/** How many random Regions are tried for a pair of stores. PD also tries Regions at random, and gives up much sooner. */
 const TRIES = 48;
-/** Where PD leaves `tolerant-size-ratio` to itself, this share of the fullest store's Regions is tolerated, and at least one. */
+/** If `tolerant-size-ratio` is automatic, PD tolerates a difference of this share of the fullest store's Regions, and at least one Region. */
 const TOLERATED_SHARE = 0.005;
-/** From so many Regions on, PD moves no empty ones. */
+/** In a cluster with at least this many Regions, PD does not move empty ones. */
 const EMPTY_MOVES_BELOW = 100;
 
 /**
- * Moves replicas from the store with the highest score to the one with the lowest that may take them, until all differ by no more than PD tolerates
- * (pd: pkg/schedule/schedulers/balance_region.go and utils.go). PD picks the Regions at random, and so does this.
+ * Moves replicas from the store with the highest score to the lowest-scoring store that may take them, until all scores differ by no more
+ * than PD tolerates (pd: pkg/schedule/schedulers/balance_region.go and utils.go). Like PD, it picks the Regions at random.
  *
- * Time matters to the count: while the best target is at its limit, PD fills the next best, and some replicas then move twice.
+ * Timing affects the number of moves: while the best target is at its store limit, PD fills the next best, and some replicas then move
+ * twice.
  */
 export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): void {
   const { regions } = layout;
@@ -66,7 +67,7 @@ export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): vo
     return false;
   };
 
-  // Each move lowers the higher of two scores, so this ends.
+  // Each move lowers the higher of two scores, so this loop terminates.
   for (let hasMoved = true; hasMoved; fruitless = new Map(sites.map((site) => [site, new Set()]))) {
     hasMoved = false;
     do {
@@ -75,10 +76,13 @@ export function balance(layout: Layout, tolerantSizeRatio: number, rng: Rng): vo
   }
 }
 
-/** A follower if there is one, since moving a leader costs a transfer. */
+/**
+ * Picks a replica to move from one store to another; null if none is found. Prefers a follower, since moving a leader costs a leader
+ * transfer.
+ */
 function pick(layout: Layout, own: readonly Placed[], from: Site, to: Site, rng: Rng) {
   let leader: { placed: Placed; copy: Copy; index: number } | null = null;
-  // The few Regions of a small store are all tried.
+  // If the store has few Regions, all of them are tried.
   const first = own.length === 0 ? 0 : rng.below(own.length);
   for (let i = 0; i < Math.min(TRIES, own.length); i++) {
     const index = own.length > TRIES ? rng.below(own.length) : (first + i) % own.length;

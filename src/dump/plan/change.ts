@@ -10,22 +10,22 @@ import type { Sentence } from '../words/index.ts';
 export interface Change {
   readonly remove: readonly number[];
   readonly add: readonly NewStore[];
-  /** `max-replicas`; null: as it is. */
+  /** The new `max-replicas`; null to leave it unchanged. */
   readonly replicas: number | null;
-  /** `store limit all`, per minute; null: as it is. */
+  /** The new `store limit all`, in replicas per minute; null to leave it unchanged. */
   readonly limit: number | null;
   /** For how long each store is down in a rolling restart; null without one. */
   readonly restartMs: number | null;
 }
 
 export interface NewStore {
-  /** Names in lower case. */
+  /** The new store's labels, with their names in lower case. */
   readonly labels: ReadonlyMap<string, string>;
-  /** Null: that of most stores. */
+  /** The new store's capacity; null for the most common capacity in the cluster. */
   readonly capacityMib: number | null;
 }
 
-/** Assumed: a dump does not tell how long a TiKV takes to start. */
+/** How long each store is assumed to be down in a rolling restart: no pasted text says how long TiKV takes to start. */
 export const RESTART_MS = 30_000;
 const NEW_STORES_MAX = 1_000;
 const NO_CHANGE: Change = { remove: [], add: [], replicas: null, limit: null, restartMs: null };
@@ -33,7 +33,7 @@ const MIB_OF: Readonly<Record<string, number>> = { g: 1_024, t: 1_048_576 };
 
 type Step = (words: readonly string[], before: Change, imported: ImportedCluster) => Result<Change, Sentence>;
 
-/** With the names that pd-ctl, tiup and Raftide's own actions have for the same thing. */
+/** The commands of a change and their parsers. Each accepts the names that pd-ctl, tiup and Raftide's own actions have for it. */
 const VERBS: readonly (readonly [RegExp, Step])[] = [
   [/^(?:remove|delete|deletestore|scale-in|take[ -]out)\b/, removal],
   [/^(?:add|addstore|scale-out)\b/, addition],
@@ -55,7 +55,7 @@ export function parseChange(text: string, imported: ImportedCluster): Result<Cha
     const [verb, read] = VERBS.find(([pattern]) => pattern.test(lower)) ?? [];
     if (verb === undefined || read === undefined) return fail(['plan.no-step', step.slice(0, 60)]);
     const rest = step.replaceAll(/\s+/g, ' ').slice(verb.exec(lower)?.[0].length);
-    // "zone east" is `zone=east`. It is joined first, since a zone may be called "a".
+    // Turn "zone east" into `zone=east` before filler words are dropped, since a zone may be called "a".
     const words = rest
       .replaceAll(/\b(?:zone|az)(?: |=)(?=\S)/gi, 'zone=')
       .split(/[\s,]+/)
@@ -72,7 +72,7 @@ export function parseChange(text: string, imported: ImportedCluster): Result<Cha
   return ok({ ...change, add: dealt(change, imported) });
 }
 
-/** New stores without a zone go to the zones that the whole change leaves smallest. */
+/** Assigns each new store without a zone to the zone that is smallest after the whole change. */
 function dealt({ add, remove }: Change, { zoneLabel, zones }: ImportedCluster): readonly NewStore[] {
   const sizes = new Map(
     [...zones]
@@ -91,7 +91,7 @@ function dealt({ add, remove }: Change, { zoneLabel, zones }: ImportedCluster): 
   });
 }
 
-/** Stores by id, address or machine, or all that have a label. */
+/** Parses a `remove` step, which selects stores by id, address, host or label. */
 function removal(
   words: readonly string[],
   before: Change,
@@ -113,7 +113,7 @@ function removal(
   return ok({ ...before, remove: ascending(remove) });
 }
 
-/** Without a number: one store, or for a new zone as many as most zones have. */
+/** Parses an `add` step. Without a number it adds one store, or to a new zone as many as most zones have. */
 function addition(
   words: readonly string[],
   before: Change,
@@ -138,7 +138,7 @@ function addition(
   });
 }
 
-/** The words after `add`, in any order: a number, a capacity, labels, and one of the `known` zones by its bare name. */
+/** Parses the words after `add`, in any order: a number, a capacity, labels, and the bare name of one of the `known` zones. */
 function readAddition(
   words: readonly string[],
   known: readonly string[],
@@ -161,7 +161,7 @@ function readAddition(
 }
 
 function replicas(words: readonly string[], before: Change): Result<Change, Sentence> {
-  // "replicas 3 to 5" means the last.
+  // In "replicas 3 to 5", the last number is the new count.
   const count = wholeIn(words.length === 2 ? words.slice(1) : words, 'replicas', LIMITS.replicas);
   return count.ok ? ok({ ...before, replicas: count.value }) : count;
 }
@@ -173,7 +173,7 @@ function limit(words: readonly string[], before: Change): Result<Change, Sentenc
 
 function restart(words: readonly string[], before: Change): Result<Change, Sentence> {
   if (words.length === 0) return ok({ ...before, restartMs: RESTART_MS });
-  // A bare number could be a store.
+  // The duration needs a unit, because a bare number could be a store id.
   const text = words.join(' ');
   const us = /[a-z]$/.test(text) ? parseDuration(text) : null;
   return us === null || us < 1_000 * US_PER_MS || us > LIMITS.untilUs
@@ -188,7 +188,7 @@ function wholeIn(words: readonly string[], verb: string, max: number): Result<nu
     : fail(['plan.bad-number', verb, 1, max, text.slice(0, 60)]);
 }
 
-/** `zone` stands for the label that names zones in this cluster. */
+/** Splits a `key=value` word. The key `zone` is replaced by the label that names zones in this cluster. */
 function labelIn(
   word: string,
   { zoneLabel }: ImportedCluster,

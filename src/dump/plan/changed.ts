@@ -9,8 +9,8 @@ import { MINUTE } from '../time.ts';
 import type { Change, NewStore } from './change.ts';
 
 /**
- * The dump that PD would give right after the operator's commands, before it has moved anything. Stores that are only Disconnected
- * have come back, replicas that lag have caught up, and every Region has a size.
+ * Returns the cluster as PD would report it right after the operator's commands, before PD has moved anything. Stores that are only
+ * Disconnected have come back, lagging replicas have caught up, and every Region has a size.
  */
 export function changedCluster(imported: ImportedCluster, change: Change): ImportedCluster {
   const lastId = highest([...imported.stores.keys()], Number) ?? 0;
@@ -67,13 +67,16 @@ export function changedCluster(imported: ImportedCluster, change: Change): Impor
   };
 }
 
-/** Once a store is Offline, only its silence tells that it is dead. */
+/** Returns the `silentMs` for a store that becomes Offline, after which only that value shows whether the store is dead. */
 function silenceOf({ state, silentMs }: Store): number {
   if (state === 'Down') return Infinity;
   return state === 'Disconnected' ? Math.max(silentMs, 2 * MINUTE) : 0;
 }
 
-/** For a Region whose size the texts lack: the average of the others, or of the stores' replicas, or the size at which Regions split. */
+/**
+ * Returns the size to assume for a Region whose size is unknown: the average of the other Regions, else of the stores' replicas, else the
+ * size at which Regions split.
+ */
 export function usualMib({ regions, tikv, settings }: ImportedCluster): number {
   const sized = regions.filter(({ mib }) => mib > 0);
   const ofStores =
@@ -81,7 +84,10 @@ export function usualMib({ regions, tikv, settings }: ImportedCluster): number {
   return Math.round(sum(sized, ({ mib }) => mib) / sized.length || ofStores) || settings.splitMib;
 }
 
-/** Above its zone it stands where the zone's other stores do. Below, it has a rack and a machine of its own. */
+/**
+ * Builds an added store. Its location labels above the zone are copied from another store in that zone. Below the zone, it has its own rack
+ * and host.
+ */
 function newStore(
   { labels: given, capacityMib }: NewStore,
   id: number,

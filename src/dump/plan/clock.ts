@@ -3,13 +3,16 @@ import { costOf } from '../store-limit.ts';
 import { SNAPSHOT_MIB_PER_S } from './pace.ts';
 import type { Site } from './site.ts';
 
-/** PD counts what is on its way to or from a store so many times, so that too much does not set out (pd: pkg/schedule/schedulers/utils.go). */
+/**
+ * PD multiplies the data in flight to or from a store by this factor, so that it does not start too many moves (pd:
+ * pkg/schedule/schedulers/utils.go).
+ */
 const MOVING_WEIGHT = 5;
 
-/** Moments that lie closer together than a quarter of a second are taken as one. */
+/** The smallest step of the balancing clock: a quarter of a second, in minutes. Events that are closer together count as simultaneous. */
 const ROUND = 0.25 / 60;
 
-/** What the stores are busy with while PD balances. Times are minutes. */
+/** Tracks each store's limits and snapshots in flight while PD balances. Times are in minutes. */
 export class Clock {
   private now = 0;
   private readonly addsAt: Map<Site, number>;
@@ -17,10 +20,10 @@ export class Clock {
   private readonly sendsAt = new Map<Site, number>();
   private moving: { readonly from: Site; readonly to: Site; readonly mib: number; readonly until: number }[] =
     [];
-  /** MiB on their way to each store, less those on their way from it. */
+  /** For each store, the MiB in flight to the store minus the MiB in flight from it. */
   private readonly under = new Map<Site, number>();
 
-  /** The rule checker comes first, so its moves have used up the limits for a while. */
+  /** The rule checker runs before balancing, so each store starts with its limits used up by the checker's moves. */
   constructor(sites: readonly Site[]) {
     this.addsAt = new Map(sites.map((site) => [site, site.addsUntil]));
     this.removesAt = new Map(sites.map((site) => [site, site.removesUntil]));
@@ -34,13 +37,13 @@ export class Clock {
     return (this.removesAt.get(site) ?? 0) <= this.now;
   }
 
-  /** By how much the size that PD goes by for a source (−1) or a target (1) differs from the size once all moves have arrived. */
+  /** Returns by how much the size that PD assumes for a source (−1) or a target (1) differs from its size once all moves have arrived. */
   influenceOn(site: Site, side: 1 | -1): number {
     const under = this.under.get(site) ?? 0;
     return side * MOVING_WEIGHT * Math.abs(under) - under;
   }
 
-  /** A leader's store sends one snapshot after the other. */
+  /** Records the start of a move. The leader's store sends its snapshots one after another. */
   begin(from: Site, to: Site, leader: Site, mib: number): void {
     const until = Math.max(this.now, this.sendsAt.get(leader) ?? 0) + mib / SNAPSHOT_MIB_PER_S / 60;
     this.sendsAt.set(leader, until);
@@ -51,7 +54,7 @@ export class Clock {
     add(this.under, from, -mib);
   }
 
-  /** To the next moment at which a limit allows more or a snapshot has arrived. False when there is none. */
+  /** Advances to the next time at which a store limit allows a move or a snapshot arrives. Returns false if there is no such time. */
   advance(): boolean {
     const moments = [
       ...this.addsAt.values(),

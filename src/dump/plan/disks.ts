@@ -3,14 +3,14 @@ import { type ImportedCluster, isTiflash, replicasOf, zoneOf } from '../cluster.
 import { add, ascending, highest, sum } from '../lists.ts';
 import { diskOf } from '../room.ts';
 
-/** What a store holds by the list of Regions, which is of one moment with them, as its own counts may not be. */
+/** The data on one store. Size and count are summed from the list of Regions, because the store's own counts may be from another moment. */
 export interface Holding {
   readonly mib: number;
   readonly replicas: number;
   readonly disk: Disk | null;
-  /** Bytes on its disk for each byte that PD counts. */
+  /** Bytes on the store's disk for each byte that PD counts. */
   readonly onDisk: number;
-  /** `onDisk` is only a bound, since the texts lack a `used_size`. */
+  /** True if `onDisk` is only a bound, because the texts lack a `used_size`. */
   readonly isGuessed: boolean;
 }
 
@@ -20,10 +20,10 @@ export interface Holdings {
   readonly inSnapshot: number;
 }
 
-/** Without `used_size`, the files on a disk may all be the store's own, or almost none of them. */
+/** What to assume without `used_size`: that the files on a disk are all the store's own, or that almost none are. */
 export type Guess = 'all' | 'none';
 
-/** A store with less than this share of the average has mostly logs on its disk, which say nothing about compression. */
+/** A store with less than this share of the average data has mostly logs on its disk, so its disk usage says nothing about compression. */
 const TELLING_SHARE = 0.1;
 
 export function holdingsOf(imported: ImportedCluster, guess: Guess): Holdings {
@@ -60,7 +60,7 @@ export function holdingsOf(imported: ImportedCluster, guess: Guess): Holdings {
   });
   const unmeasured = { onDisk: guess === 'all' ? 1 : 0, isGuessed: true };
   const byStore = stores.map((store): [number, Holding] => {
-    // A store that is new or nearly empty is taken to be like the least compressed of its neighbours.
+    // A new or nearly empty store is assumed to compress like the least compressed store of its zone, or else of the cluster.
     const alike = telling.filter((other) => other.isTiflash === store.isTiflash);
     const near = alike.filter(({ zone }) => zone === store.zone);
     const model = telling.includes(store)
@@ -79,7 +79,7 @@ export function holdingsOf(imported: ImportedCluster, guess: Guess): Holdings {
   };
 }
 
-/** The disk once the store holds so much. Other people's files stay. */
+/** Returns a store's disk once the store holds `mib` of data. Files that are not the store's stay. */
 export function diskAt({ disk, onDisk, mib: first }: Holding, mib: number): Disk | null {
   if (disk === null) return null;
   const growth = Math.max(-disk.usedMib, (mib - first) * onDisk);

@@ -13,12 +13,12 @@ import { SNAPSHOT_MIB_PER_S } from './pace.ts';
 import { type Published, published, usdOf } from './published.ts';
 import { restartFacts, zoneFacts } from './risks.ts';
 
-/** From here on PD prefers stores by their free space (`high-space-ratio`), and operators are alerted soon after. */
+/** The share of a disk in use from which PD prefers stores by their free space (`high-space-ratio`). Operators are alerted soon after. */
 const CROWDED = 0.7;
 
 /**
- * A plan in sentences: what moves, whether it fits, how long it takes, what it costs, and what a zone's loss would do. `today`
- * has the facts of the same texts, and no sentence is calmer than they are.
+ * Describes a plan as facts: what moves, whether it fits, how long it takes, what it costs, and what the loss of a zone would do. `today`
+ * has the facts about the current cluster, and the plan's facts never report less risk than those.
  */
 export function planFacts(
   plan: Plan,
@@ -58,7 +58,7 @@ function refused({ refusal }: Plan): Fact | false {
 }
 
 function unfinished({ stuck, obstacle, stores, otherwise }: Plan, figures: Published): Fact | false {
-  // Where only the fullest disks are an obstacle, the fact about space says so.
+  // If the plan is stuck only when the disks are assumed fullest, the fact about space reports that instead.
   const sure = figures.stuck === null ? otherwise : { stuck, obstacle, stores };
   if (sure === null || sure.obstacle === null) return false;
   const holders = idsOf(sure.stores.filter(({ is, after }) => is === 'leaving' && after.replicas > 0));
@@ -112,7 +112,7 @@ function moves(
   );
 }
 
-/** New stores that PD will not fill. */
+/** Returns facts about new stores that PD will not fill. */
 function unused({ stores, changed, imported, isBalanced }: Plan): Maybe<Fact> {
   const added = stores.filter(({ is }) => is === 'new');
   const empty = added.filter(({ gets }) => gets === 0).map(({ id }) => labelled(id, changed));
@@ -144,7 +144,7 @@ function unused({ stores, changed, imported, isBalanced }: Plan): Maybe<Fact> {
   ];
 }
 
-/** PD takes no worse store in place of one that is only Disconnected. */
+/** Warns if the plan sends replicas to Disconnected stores: PD waits for such a store, and does not take a worse one instead. */
 function awaited({ stores, imported }: Plan): Fact | false {
   const ids = idsOf(
     stores.filter(({ id, gets }) => gets > 0 && imported.stores.get(id)?.state === 'Disconnected'),
@@ -152,7 +152,10 @@ function awaited({ stores, imported }: Plan): Fact | false {
   return ids.length > 0 && fact('risk', ['plan.awaits', ids], [], { stores: ids });
 }
 
-/** Between two such stores, a replica that levels their free space in PD's estimate may overshoot on the disks. */
+/**
+ * Warns if balancing may not settle. Between two stores scored by free space alone, a move that levels their free space in PD's estimate
+ * may overshoot on the disks.
+ */
 function unsettled({ stores, isBalanced }: Plan): Fact | false {
   const ids = idsOf(stores.filter(({ is, isScarce }) => is !== 'leaving' && isScarce));
   return isBalanced && ids.length > 1 && fact('risk', ['plan.unsettled', ids], [], { stores: ids });
@@ -211,7 +214,7 @@ function time(plan: Plan, figures: Published): Fact | false {
   );
 }
 
-/** The limit that sets the least time, and how to raise it. */
+/** Returns sentences on the limit that sets the plan's minimum time, and on how to raise that limit. */
 function deciding({ least: { limit, stores, perMinute }, changed }: Plan): Maybe<Sentence> {
   if (limit === 'schedule-limit') return [['plan.schedule-limit', changed.settings.replicaLimit]];
   if (limit === 'snapshot-rate')
@@ -231,7 +234,7 @@ function traffic(
   price: number,
 ): Fact | false {
   if (mib === 0 || zones.length < 2) return false;
-  // Nothing bounds the moves that PD draws at random.
+  // Balancing picks its moves at random, so the traffic has no upper bound, only an estimate.
   if (isBalanced)
     return (
       likely !== null &&

@@ -10,15 +10,15 @@ import { restartRisks, type RestartRisks } from './restart.ts';
 
 /** What a change would do to the whole cluster. Sizes are MiB as PD counts them, before compression. */
 export interface Figures {
-  /** Replicas that are copied to another store, and their size. */
+  /** The number of replicas that are copied to another store. `mib` is their size. */
   readonly replicas: number;
   readonly mib: number;
-  /** The fewest and the most in several tries: PD picks the Regions that it balances at random. */
+  /** The fewest and the most replicas copied in several tries. The count varies because PD picks the Regions to balance at random. */
   readonly range: readonly [number, number];
   readonly reasons: Readonly<Partial<Record<Reason, number>>>;
   /** Replicas that are removed without a replacement. */
   readonly dropped: number;
-  /** The most that can cross zones, and what does if the leaders stay where they are. */
+  /** The most data that can cross zones. `likelyCrossZoneMib` is how much does if no leader moves. */
   readonly crossZoneMib: number;
   readonly likelyCrossZoneMib: number;
   readonly least: Bound;
@@ -37,43 +37,43 @@ export interface StoreFigures {
   readonly before: Held;
   readonly after: Held;
   readonly gets: number;
-  /** PD calls it low on space at some moment, and sends it no more. */
+  /** True if PD considers the store low on space at some point, and stops sending it replicas. */
   readonly fills: boolean;
-  /** In the end its score still goes by free space alone. */
+  /** True if, after the change, the store's score still depends on its free space alone. */
   readonly isScarce: boolean;
 }
 
 export interface Held {
   readonly replicas: number;
   readonly mib: number;
-  /** The share of its disk that is in use; null where the texts do not tell. */
+  /** The share of the store's disk that is in use; null if the texts do not say. */
   readonly used: number | null;
 }
 
-/** The Regions that the loss of a zone stops: before the change, at one of its steps, and after it. */
+/** How many Regions the loss of a zone would stop: before the change, at any of its steps, and after it. */
 export interface ZoneFigures {
   readonly zone: string;
   readonly before: number;
   readonly meanwhile: number;
   readonly after: number;
-  /** Those that it stops at any time. */
+  /** The Regions that the zone's loss would stop at any time. */
   readonly regions: readonly number[];
 }
 
-/** The dump before the commands and right after them, and the commands. */
+/** The inputs of a plan: the change, and the cluster before and right after its commands. */
 export interface Setup {
   readonly imported: ImportedCluster;
   readonly changed: ImportedCluster;
   readonly change: Change;
 }
 
-/** Reads the figures off a layout that PD is done with. `inSnapshot`: bytes that are sent for each byte that PD counts. */
+/** Computes a plan's results from the final layout. `inSnapshot` is the bytes sent for each byte that PD counts. */
 export function figuresOf(layout: Layout, setup: Setup, inSnapshot: number): Figures {
   const { sites, regions, reasons, dropped, crossZoneMib, likelyCrossZoneMib } = layout;
   const { imported, changed, change } = setup;
   const replicas = sum(sites, ({ gets }) => gets.replicas);
   const stuck = change.restartMs === null ? regions.filter((placed) => isStuck(layout, placed)) : [];
-  // What keeps a store that the operator takes out matters most.
+  // Prefer as the example a Region that blocks the removal of a store, which matters most to the operator.
   const isKept = ({ copies }: Placed): boolean => copies.some(({ site }) => change.remove.includes(site.id));
   const example = stuck.find(isKept) ?? stuck[0];
   return {
@@ -121,7 +121,7 @@ function usedShare(disk: Disk | null): number | null {
 }
 
 function zonesOf({ regions }: Layout, { zones }: ImportedCluster): readonly ZoneFigures[] {
-  // What stops a Region afterwards also stopped it at its last step.
+  // A zone whose loss stops a Region after the change also did so at its last step, so `stoppedEver` includes that zone.
   const exposed = regions.filter(({ works, stoppedEver }) => works && stoppedEver.length > 0);
   const afterwards = exposed.map(({ copies }) => zonesThatStop(copies, 'staysSilent'));
   return [...zones.keys()].filter(Boolean).map((zone) => {

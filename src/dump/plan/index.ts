@@ -17,20 +17,23 @@ import { repair } from './repair.ts';
 import { firstLayout } from './start.ts';
 import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
-/** Where the texts lack `used_size`, the figures are those of the fullest disks that they allow. `published` withholds what is not sure. */
+/**
+ * The predicted result of a change. If the texts lack `used_size`, the values assume the fullest possible disks. `published` withholds the
+ * values that are uncertain.
+ */
 export interface Plan extends Figures, Setup {
-  /** PD's balancing is counted, and runs in the rehearsal. */
+  /** True if the plan includes PD's balancing, which then also runs in the rehearsal. */
   readonly isBalanced: boolean;
   readonly refusal: Refusal | null;
-  /** The stores of which the texts do not tell how much of the disk their replicas take. */
+  /** The stores for which the texts do not say how much disk space their replicas take. */
   readonly guessed: readonly number[];
-  /** The figures with the emptiest disks that the texts allow, where they lead to another verdict. */
+  /** The results with the emptiest disks that the texts allow; null unless they lead to another verdict. */
   readonly otherwise: Figures | null;
-  /** The least time with the largest snapshots that the texts allow. */
+  /** The plan's minimum time with the largest snapshots that the texts allow. */
   readonly leastIfLarge: Bound;
 }
 
-/** Balancing is tried so often that all tries together cover this many Regions. */
+/** Balancing is repeated with other seeds until all tries together cover this many Regions. */
 const TRIED_REGIONS = 20_000;
 const TRIES_MAX = 41;
 
@@ -71,11 +74,11 @@ function whyNoPlan(imported: ImportedCluster): Sentence | null {
   if (!imported.regions.some(({ voters }) => voters.some((id) => imported.stores.has(id))))
     return ['run.other-cluster'];
   if (isEveryStoreUp(imported) && lacksManyLeaders(imported)) return ['plan.unreported'];
-  // Under PD's default rule alone, the plan would take the replicas of other rules for surplus.
+  // If rules seem to be missing, refuse: under PD's default rule alone, the plan would treat the replicas of other rules as surplus.
   return doubtOf(imported) || null;
 }
 
-/** The median of several tries. `inSnapshot` is the smallest size of snapshots that the texts allow. */
+/** Computes the plan several times, and returns the median try. `inSnapshot` is the smallest size of snapshots that the texts allow. */
 function tried(setup: Setup, isBalanced: boolean, holdings: Holdings, inSnapshot: number) {
   const { imported, changed, change } = setup;
   const count = isBalanced
@@ -93,7 +96,7 @@ function tried(setup: Setup, isBalanced: boolean, holdings: Holdings, inSnapshot
   return widened(must(tries[count >> 1], 'the median try'), tries);
 }
 
-/** The same figures, with bounds that hold for all tries. */
+/** Returns `figures` with its bounds widened to hold for all tries. */
 function widened<F extends Figures>(figures: F, tries: readonly Figures[]): F {
   return {
     ...figures,
@@ -103,12 +106,12 @@ function widened<F extends Figures>(figures: F, tries: readonly Figures[]): F {
   };
 }
 
-/** The stores that get replicas until they are full. */
+/** Returns the stores that receive replicas until they are full. */
 export function filling({ stores }: Figures): number[] {
   return idsOf(stores.filter(({ gets, fills }) => gets > 0 && fills));
 }
 
-/** Counts of moves that differ by no more than this share say the same. */
+/** Two counts of moves that differ by at most this share give the same verdict. */
 const CLOSE = 0.1;
 
 function isSameVerdict(a: Figures, b: Figures): boolean {

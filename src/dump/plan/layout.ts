@@ -9,21 +9,21 @@ import type { Site } from './site.ts';
 
 export interface Copy extends Replica {
   readonly site: Site;
-  /** It does not answer today, and so may not at any step. */
+  /** True if the replica does not respond today, and so may not at any step of the plan. */
   readonly isSilent: boolean;
-  /** Nor is it expected back. */
+  /** True if the replica does not respond today and is not expected to come back. */
   readonly staysSilent: boolean;
 }
 
-/** A Region with its replicas as they stand in the plan. */
+/** A Region with its replicas at the current step of the plan. */
 export interface Placed {
   readonly region: Region;
-  /** It has a majority today. Without that, no loss can stop it any further. */
+  /** True if the Region has a majority today. A Region without one is stopped already, and no loss can make that worse. */
   readonly works: boolean;
   readonly rules: readonly PlacementRule[];
   copies: readonly Copy[];
   fit: RegionFit<Copy> | null;
-  /** The zones whose loss stops it at first, and at any step so far. */
+  /** The zones whose loss would stop the Region before the change. `stoppedEver` has those of every step so far. */
   readonly stoppedAtFirst: readonly string[];
   stoppedEver: readonly string[];
 }
@@ -31,19 +31,19 @@ export interface Placed {
 /** Why a replica is copied. */
 export type Reason = 'leaving' | 'down' | 'missing' | 'isolation' | 'balance';
 
-/** Replicas that must go to some of `sites`, whichever PD picks. */
+/** The total cost and size of the replicas that must go to one of `sites`, whichever PD picks. */
 export interface Demand {
   readonly sites: Set<Site>;
   cost: number;
   mib: number;
 }
 
-/** A cluster on paper: replicas are added and removed at once, and every step is counted. */
+/** The placement of all replicas during a plan. Replicas are added and removed instantly, and every step is counted. */
 export class Layout {
   readonly reasons = new Map<Reason, number>();
-  /** By the zones of the stores that could take them. */
+  /** The replicas that must be placed, keyed by the zones of the stores that could take them. */
   readonly demands = new Map<string, Demand>();
-  /** What crosses zones if no leader moves, and if each snapshot comes from the worst place. */
+  /** The data that crosses zones if no leader moves. `crossZoneMib` assumes instead that each snapshot comes from the worst place. */
   likelyCrossZoneMib = 0;
   crossZoneMib = 0;
   largestMib = 0;
@@ -56,7 +56,7 @@ export class Layout {
   ) {}
 
   fitOf(placed: Placed): RegionFit<Copy> {
-    // Of equally placed replicas PD keeps the healthy ones, and here the leader and those on emptier stores.
+    // Of equally well placed replicas, PD keeps the healthy ones. The plan also prefers the leader, and replicas on emptier stores.
     const rank = ({ site, role, staysSilent }: Copy): number => {
       if (staysSilent) return 3;
       return site.isLost ? 2 : Number(role !== 'leader');
@@ -68,14 +68,14 @@ export class Layout {
     return placed.fit;
   }
 
-  /** The stores that could get a replica of it. */
+  /** Returns the stores that could take a new replica of the Region. */
   openTo({ copies }: Placed): Site[] {
     return this.sites.filter((site) => site.takesReplicas && !copies.some((copy) => copy.site === site));
   }
 
   /**
-   * Copies a replica to the one of `choices` with the lowest score, of those that their store limits allow first. With `old` the new
-   * replica takes its place in one joint change.
+   * Copies a replica to the store in `choices` whose store limit allows it first, or among equals to the one with the lowest score. If
+   * `old` is given, the new replica replaces it in one joint change.
    */
   copy(placed: Placed, choices: readonly Site[], role: Copy['role'], reason: Reason, old: Copy | null): void {
     const { mib } = placed.region;
@@ -86,7 +86,7 @@ export class Layout {
     const zones = zonesAmong(choices);
     const leader = leaderOf(placed);
     if (leader.zone !== site.zone && leader.zone !== '' && site.zone !== '') this.likelyCrossZoneMib += mib;
-    // Any voter may lead by then, and send the snapshot.
+    // Any voter may be the leader by the time of the move, and send the snapshot.
     const mayCross = ({ site: sender, role: own }: Copy): boolean =>
       own !== 'learner' && zones.some(({ zone }) => zone !== sender.zone || zone === '');
     if (placed.copies.some(mayCross)) this.crossZoneMib += mib;
@@ -103,7 +103,7 @@ export class Layout {
       staysSilent: false,
     };
     const others = placed.copies.filter((each) => each !== old);
-    // PD may as well pick a store in any other zone that is as good.
+    // PD may just as well pick an equally good store in another zone, so record the risk of those choices too.
     for (const other of zones)
       if (other.zone !== site.zone) expose(placed, [...others, { ...copy, site: other }]);
     this.set(placed, [...others, copy]);
@@ -123,7 +123,7 @@ export class Layout {
     );
   }
 
-  /** Where the leader has gone, the first voter that stays takes over. */
+  /** Replaces a Region's replicas. If the leader is gone, the first follower that is expected to respond becomes the leader. */
   set(placed: Placed, copies: readonly Copy[]): void {
     const hasLeader = copies.some(({ role }) => role === 'leader');
     const heir = hasLeader
@@ -160,7 +160,7 @@ export function leaderOf({ copies }: Placed): Site {
 
 const NONE: readonly string[] = [];
 
-/** The zones without which the voters have no majority. */
+/** Returns the zones whose loss would leave these replicas without a majority of voters. */
 export function zonesThatStop(
   copies: readonly Copy[],
   silence: 'isSilent' | 'staysSilent',
@@ -171,14 +171,14 @@ export function zonesThatStop(
   return voters.some(stops) ? unique(voters.filter(stops).map(({ site }) => site.zone)) : NONE;
 }
 
-/** One store for each of their zones. */
+/** Returns one of `sites` for each zone among them. */
 function zonesAmong(sites: readonly Site[]): Site[] {
   const found: Site[] = [];
   for (const site of sites) if (!found.some(({ zone }) => zone === site.zone)) found.push(site);
   return found;
 }
 
-/** Notes a state that the Region may pass through. */
+/** Records which zones' loss would stop the Region if it passed through the placement `copies`. */
 export function expose(placed: Placed, copies: readonly Copy[]): void {
   const more = zonesThatStop(copies, 'isSilent').filter((zone) => !placed.stoppedEver.includes(zone));
   if (more.length > 0) placed.stoppedEver = [...placed.stoppedEver, ...more];

@@ -7,7 +7,7 @@ import type { Sentence } from '../words/index.ts';
 import { isLed, type Layout, type Placed } from './layout.ts';
 import { lostInTurn, repairOf } from './repair.ts';
 
-/** It still has a replica on a store that leaves, or does not meet its rules. */
+/** True if a Region still has a replica on a store that is being emptied, or does not satisfy its placement rules. */
 export function isStuck(layout: Layout, placed: Placed): boolean {
   return placed.copies.some(({ site }) => site.isLost) || !isSatisfied(layout.fitOf(placed));
 }
@@ -31,7 +31,7 @@ export function obstacleOf(layout: Layout, placed: Placed, settings: Settings): 
   const { count, constraints = [], isolationLevel = '' } = short.rule;
   const allowed = layout.sites.filter((site) => !site.isLost && meetsConstraints(site, constraints));
   if (allowed.length < count) return ['plan.few-stores', allowed.length, count, constraints.length > 0];
-  // Only a store that the rule would take is worth naming.
+  // Name only stores that the placement rule would accept.
   const free = allowed.filter((site) => !copies.some((copy) => copy.site === site));
   const fitting =
     lost === undefined ? storesToAdd(short.rule, short.replicas, free) : storesToReplace(short, lost, free);

@@ -6,27 +6,30 @@ import { SECOND } from '../time.ts';
 import type { Layout } from './layout.ts';
 import type { Site } from './site.ts';
 
-/** A time that the change cannot beat, and the limit that sets it. */
+/** A lower bound on the time that a change takes, and the limit that sets it. */
 export interface Bound {
   readonly ms: number;
   readonly limit: 'add-peer' | 'remove-peer' | 'snapshot-rate' | 'schedule-limit' | 'restart' | 'none';
-  /** The stores that are at that limit, and for a store limit the replicas a minute that they allow together. */
+  /** The stores that are at the deciding limit. For a store limit, `perMinute` is how many replicas per minute they allow together. */
   readonly stores: readonly number[];
   readonly perMinute: number;
 }
 
-/** TiKV's `snap-io-max-bytes-per-sec`, which no answer of PD has. */
+/** TiKV's default `snap-io-max-bytes-per-sec`, in MiB. No output of PD includes the real setting. */
 export const SNAPSHOT_MIB_PER_S = DEFAULT_CONFIG.store.snapshotBytesPerS / MIB;
 
 export const NO_BOUND: Bound = { ms: 0, limit: 'none', stores: [], perMinute: 0 };
 
-/** `inSnapshot`: bytes that are sent for each byte that PD counts. `atOnce`: the operators that PD runs at a time. */
+/**
+ * Returns the minimum time of a plan's moves. `inSnapshot` is the bytes sent for each byte that PD counts, and `atOnce` is how many
+ * operators PD runs at a time.
+ */
 export function leastTime(layout: Layout, inSnapshot: number, atOnce: number): Bound {
   const { sites, reasons, largestMib } = layout;
   const staying = sites.filter(({ isLost }) => !isLost);
   const sendingMs = (mib: number, stores: number): number =>
     mib <= 0 ? 0 : (SECOND * mib * inSnapshot) / (stores * SNAPSHOT_MIB_PER_S);
-  // The rate holds for receiving too (tikv: components/raftstore/src/store/snap.rs).
+  // The snapshot rate limits receiving too (tikv: components/raftstore/src/store/snap.rs).
   const receiving = (targets: readonly Site[], cost: number, mib: number): Bound[] => [
     byStoreLimit('add-peer', targets, cost),
     { ...NO_BOUND, limit: 'snapshot-rate', stores: idsOf(targets), ms: sendingMs(mib, targets.length) },
@@ -34,7 +37,7 @@ export function leastTime(layout: Layout, inSnapshot: number, atOnce: number): B
   const demands = [...layout.demands.values()];
   const allMib = sum(sites, ({ gets }) => gets.mib);
   const bounds: Bound[] = [
-    // Whatever can go only to some stores has to pass their limits.
+    // Replicas that can go only to certain stores are bound by the limits of those stores.
     ...[
       ...demands.map((demand) => demand.sites),
       new Set(demands.flatMap((demand) => [...demand.sites])),
@@ -51,7 +54,7 @@ export function leastTime(layout: Layout, inSnapshot: number, atOnce: number): B
       ...receiving([site], site.gets.cost - site.gives.cost, site.gets.mib - site.gives.mib),
       byStoreLimit('remove-peer', [site], site.gives.cost - site.gets.cost),
     ]),
-    // A store that is emptied has to give all its replicas itself. Among the others PD has a choice.
+    // A store that is being emptied must give up all its replicas within its own limit. Among the other stores, PD has a choice.
     ...sites
       .filter(({ isLost }) => isLost)
       .map((site) => byStoreLimit('remove-peer', [site], site.gives.cost)),

@@ -9,7 +9,7 @@ import { config, planned } from './testing.ts';
 
 const ZONES = ['east', 'north', 'west'];
 
-/** Three zones of `each` stores, numbered zone by zone. Every Region has 200 MiB, and the leaders take turns. */
+/** Returns a cluster of three zones with `each` stores each, numbered zone by zone. Every Region has 200 MiB, and the leaders rotate. */
 function cluster(each: number, count: number, status: object = {}): Sketch {
   return {
     stores: ZONES.flatMap((zone, z) =>

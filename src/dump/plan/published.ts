@@ -5,13 +5,13 @@ import type { Plan } from './index.ts';
 
 export type Published = ReturnType<typeof published>;
 
-/** The figures of a plan as people and programs get them. One that the texts do not settle is null. */
+/** Returns a plan's results as shown to users and in JSON. A value that the texts leave uncertain is null. */
 export function published(plan: Plan, usdPerGb: number) {
   const { range, crossZoneMib, least, leastIfLarge, restart, refusal, guessed, otherwise } = plan;
   const agreed = <T>(of: (figures: Figures) => T): T | null =>
     otherwise === null || samePlain(of(plan), of(otherwise)) ? of(plan) : null;
   const ends = refusal === null && plan.stuck.length === 0;
-  // Without a size on disk, the snapshots of a change that no store limit holds back could take any time.
+  // If the size on disk is unknown and no store limit slows the change, its snapshots could take any time.
   const isTimed = ends && (least.ms > 0 || leastIfLarge.ms === 0);
   return {
     replicas: agreed(({ replicas }) => replicas),

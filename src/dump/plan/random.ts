@@ -11,9 +11,9 @@ import {
 import { sum } from '../lists.ts';
 
 /**
- * An invented cluster as pd-ctl prints it, and a change to it: for the benchmark and the tests that hold plans against their rehearsals.
- * Zones differ in size, stores in load, and Regions in size. Some clusters have TiFlash, a dead store or misplaced replicas.
- * One that `isUneven` is also sick, and has unequal disks, weights and limits.
+ * Returns a random cluster as pd-ctl prints it, and a change to it, for the benchmark and the tests that compare plans with their
+ * rehearsals. Zones differ in size, stores in load, and Regions in size. Some clusters have TiFlash, a dead store or misplaced replicas.
+ * With `isUneven`, the cluster also has lagging or down replicas, and unequal disks, weights and limits.
  */
 export function randomChange(
   regionCount: number,
@@ -97,7 +97,7 @@ export function randomChange(
     'restart 20s',
   ];
   const plan = plans[seed % plans.length] ?? '';
-  // On small disks PD never stops balancing, so only other changes meet them.
+  // On small disks PD never stops balancing, so small disks are used only for changes that add no store.
   const isTight = isUneven && !plan.includes('add') && rng.chance(1, 2);
   const sketch = isUneven
     ? withUnequalDisks(withLaggingPeers({ stores, regions }, rng), isTight, rng)
@@ -106,7 +106,7 @@ export function randomChange(
   return { text, plan };
 }
 
-/** One Region in ten has a follower that lags or is down, unless it has a replica on a dead store already. */
+/** Gives one Region in ten a follower that lags or is down, unless the Region already has a replica on a dead store. */
 function withLaggingPeers({ stores, regions }: Sketch, rng: Rng): Sketch {
   const dead = stores.find(({ state }) => state === 'Down')?.id ?? 0;
   return {
@@ -119,7 +119,7 @@ function withLaggingPeers({ stores, regions }: Sketch, rng: Rng): Sketch {
   };
 }
 
-/** Stores differ in capacity, compression, other people's files and weight. With `isTight`, a change may fill some. */
+/** Makes the stores differ in capacity, compression, foreign files and weight. With `isTight`, a change may fill some disks. */
 function withUnequalDisks({ stores, regions }: Sketch, isTight: boolean, rng: Rng): Sketch {
   const any = (values: readonly number[]): number => values[rng.below(values.length)] ?? 1;
   const baseMib = isTight ? 0 : 300 * 1_024;

@@ -10,8 +10,8 @@ export interface Refusal {
 }
 
 /**
- * The removals that PD refuses once the other steps are done; null if it takes all. It counts every store that was not deleted, also
- * dead ones and TiFlash (pd: server/cluster/cluster.go, checkReplicaBeforeOfflineStore).
+ * Returns the removals that PD refuses once the other steps are done; null if it accepts all. PD counts every store that was not deleted,
+ * including dead ones and TiFlash (pd: server/cluster/cluster.go, checkReplicaBeforeOfflineStore).
  */
 export function refusalOf(
   { stores, settings, evicted }: ImportedCluster,

@@ -6,10 +6,10 @@ import { type Repair, type Settings, settingAgainst } from '../settings.ts';
 import { type Copy, isLed, type Layout, type Placed } from './layout.ts';
 import type { Site } from './site.ts';
 
-/** More steps than any Region needs; rules that undo each other's work end here. */
+/** The most repair steps for one Region. No Region needs this many; the cap stops rules that undo each other's work. */
 const STEPS_MAX = 40;
 
-/** Does to each Region what PD's rule checker would, until it is content (pd: pkg/schedule/checker/rule_checker.go). */
+/** Repairs each Region as PD's rule checker would, until no step is left (pd: pkg/schedule/checker/rule_checker.go). */
 export function repair(layout: Layout, settings: Settings): void {
   if (settings.isHalted || settings.replicaLimit === 0) return;
   const isolated = new Map<PlacementRule, Set<string>>();
@@ -20,10 +20,13 @@ export function repair(layout: Layout, settings: Settings): void {
   }
 }
 
-/** Without placement rules, the replica checker takes a Down store's replicas only for being down. */
+/**
+ * Returns the kind of repair that moves replicas off a store. Without placement rules, the replica checker treats a Down store's replicas
+ * only as down, never as leaving.
+ */
 export const repairOf = ({ isDown }: Site): Repair => (isDown ? 'down' : 'leaving');
 
-/** False when there is nothing to do, or nothing can be done. */
+/** Makes one repair step on a Region. Returns false if there is nothing to do, or nothing can be done. */
 function step(
   layout: Layout,
   placed: Placed,
@@ -49,8 +52,9 @@ function step(
 }
 
 /**
- * The replicas on lost stores, in the order in which PD tries them. Its rule checker tries only the first, and puts those that answer
- * in front (pd: pkg/schedule/placement/fit.go). Its replica checker begins with those that are down, and goes on if it finds no store.
+ * Returns the replicas on stores that are being emptied, in the order in which PD tries them. The rule checker tries only the first, and
+ * sorts replicas that respond first (pd: pkg/schedule/placement/fit.go). The replica checker begins with replicas that are down, and moves
+ * on if it finds no target.
  */
 export function lostInTurn({ replicas }: RuleFit<Copy>, { usesRules }: Settings): Copy[] {
   const lost = replicas
@@ -75,7 +79,7 @@ function addMissing(layout: Layout, placed: Placed, { rule, replicas }: RuleFit<
   return choices.length > 0;
 }
 
-/** It moves no data, but decides who sends the snapshots and who counts in a majority. */
+/** Corrects the role of one replica. That moves no data, but decides who sends the snapshots and who counts in a majority. */
 function changeRole(layout: Layout, placed: Placed, { rule, wrongRole: [wrong] }: RuleFit<Copy>): boolean {
   if (wrong === undefined || wrong.site.isLost || wrong.staysSilent) return false;
   const setRoles = (roleOf: (copy: Copy) => Copy['role']): true => {
@@ -105,7 +109,10 @@ function changeRole(layout: Layout, placed: Placed, { rule, wrongRole: [wrong] }
   return setRoles((copy) => (copy === wrong ? otherRole : copy.role));
 }
 
-/** `isolated` remembers the arrangements that no store improves, since trying all stores for all Regions would take minutes. */
+/**
+ * Moves one replica to improve a Region's isolation, if possible. `isolated` caches the arrangements that no store improves, since trying
+ * all stores for all Regions would take minutes.
+ */
 function isolate(
   layout: Layout,
   placed: Placed,
@@ -114,7 +121,7 @@ function isolate(
 ): boolean {
   const { rule, replicas } = own;
   const [top] = rule.locationLabels ?? [];
-  // Replicas that all differ at the highest level cannot be better isolated.
+  // Replicas that all differ in the highest location label cannot be isolated any better.
   if (top === undefined || isolationScore(replicas, [top]) === (replicas.length * (replicas.length - 1)) / 2)
     return false;
   const known = isolated.get(rule) ?? new Set();
@@ -131,7 +138,7 @@ function isolate(
   return false;
 }
 
-/** Where the replicas lie. The names at the lowest level matter only if two are the same. */
+/** Returns a cache key for the locations of the replicas. The values of the lowest label matter only if two of them are equal. */
 function arrangementOf({ rule: { locationLabels = [] }, replicas }: RuleFit<Copy>): string {
   const paths = replicas.map((copy) => locationLabels.map((label) => labelOf(copy, label).toLowerCase()));
   const areApart =

@@ -2,20 +2,20 @@ import { type ImportedCluster, zoneOf } from '../cluster.ts';
 import { add, ascending, highest, idsOf, unique } from '../lists.ts';
 import { awaitedOf, hasMajority, isServing, standingOf, vitalOf, votersOf } from '../voting.ts';
 
-/** A rolling restart moves no replica. Its risk is that every Region in turn has one voter less. */
+/** The risks of a rolling restart. It moves no replica, but every Region in turn has one voter fewer. */
 export interface RestartRisks {
-  /** Regions that take no writes at some moment of the restart, and the stores whose turn causes that. */
+  /** The Regions that accept no writes at some point of the restart. `stores` has the stores whose restart causes that. */
   readonly regions: readonly number[];
   readonly stores: readonly number[];
-  /** Those of the Regions that stand still already. */
+  /** The affected Regions that are already unavailable. */
   readonly stopped: readonly number[];
-  /** Those that keep a majority, but only with a replica that lags. */
+  /** The affected Regions that keep a majority, but only with a lagging replica. */
   readonly lagging: readonly number[];
   /** The zone whose loss stops most Regions while one store of another zone is down; null if none stops any. */
   readonly worst: { readonly store: number; readonly zone: string; readonly stop: number } | null;
 }
 
-/** Nothing that is down today is taken to come back: the restart may begin at once. */
+/** Returns the risks of a rolling restart. Nothing that is down today is assumed to come back, because the restart may begin at once. */
 export function restartRisks(today: ImportedCluster): RestartRisks {
   const causes = today.regions
     .map((region) => {

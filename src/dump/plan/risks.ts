@@ -8,11 +8,14 @@ import type { Plan } from './index.ts';
 import type { Published } from './published.ts';
 import type { RestartRisks } from './restart.ts';
 
-/** What a plan says about Regions that stop. */
+/** The facts of a plan about Regions that would stop: on the loss of a zone, or during a rolling restart. */
 
 const ABOUT_ZONES: ReadonlySet<Sentence[0]> = new Set(['dr.zone', 'dr.unknown', 'pd.unplaced']);
 
-/** `losses`: the facts about losses today. They know more than majorities: PD's members, replicas that lag, DR auto-sync. */
+/**
+ * Returns facts on what the loss of a zone would do during and after a plan. `losses` has the facts about losses today, which cover more
+ * than majorities: PD's members, lagging replicas and DR auto-sync.
+ */
 export function zoneFacts(
   { zones, stores, imported }: Plan,
   figures: Published,

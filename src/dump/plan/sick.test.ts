@@ -5,14 +5,14 @@ import { findingsOf } from '../questions/index.ts';
 import { MINUTE } from '../time.ts';
 import { config, planned } from './testing.ts';
 
-/** Plans for clusters that are sick or unequal, against figures worked out by hand. */
+/** Tests plans for unhealthy or unequal clusters against values calculated without the planner. */
 
 interface Own extends Partial<StoreSketch> {
-  /** Bytes on its disk for each that PD counts. */
+  /** Bytes on the store's disk for each byte that PD counts. */
   readonly onDisk?: number;
-  /** GiB of other people's files. */
+  /** GiB of files on the disk that are not the store's. */
   readonly other?: number;
-  /** How many Regions it gets in each round of dealing. */
+  /** How many Regions the store gets in each round of the round-robin placement. */
   readonly turns?: number;
 }
 
@@ -23,11 +23,14 @@ interface Shape {
   readonly gib?: number;
   readonly all?: Own;
   readonly own?: Readonly<Record<number, Own>>;
-  /** What is wrong with each of the first five Regions. */
+  /** Returns the defect to give each of the first five Regions. */
   readonly five?: (voters: readonly number[]) => Partial<RegionSketch>;
 }
 
-/** Zones a, b and c, with stores numbered zone by zone. Each Region has a voter in each zone, and the zones take turns to lead. */
+/**
+ * Returns a cluster with zones a, b and c, and stores numbered zone by zone. Each Region has a voter in each zone, and the leaders rotate
+ * among the zones.
+ */
 function cluster({ each = 2, count = 60, mib = 96, gib = 500, all, own = {}, five }: Shape): Sketch {
   const ownOf = (id: number): Own => ({ ...all, ...own[id] });
   const zones = [0, 1, 2].map((zone) => Array.from({ length: each }, (_, i) => zone * each + i + 1));

@@ -10,7 +10,7 @@ import { diskAt, type Holding } from './disks.ts';
 export interface Flow {
   replicas: number;
   mib: number;
-  /** What counts against the store limit. */
+  /** How much of the store limit these replicas use. */
   cost: number;
 }
 
@@ -18,12 +18,12 @@ export interface Flow {
 export class Site implements Labelled {
   readonly labels: Labels;
   readonly zone: string;
-  /** PD empties it: it is Offline or Down. */
+  /** True if PD empties the store, because it is Offline or Down. */
   readonly isLost: boolean;
   readonly isDead: boolean;
   readonly isDown: boolean;
   readonly isReserved: boolean;
-  /** Replicas a minute that PD may add to it, and remove from it. */
+  /** How many replicas per minute PD may add to the store. `removeLimit` is the same for removals. */
   readonly addLimit: number;
   readonly removeLimit: number;
   readonly gets: Flow = { replicas: 0, mib: 0, cost: 0 };
@@ -32,7 +32,7 @@ export class Site implements Labelled {
   replicas: number;
   score = 0;
   isFull = false;
-  /** It was full at some moment, so PD may have sent replicas elsewhere. */
+  /** True if the store was full at some point, so PD may have sent replicas elsewhere. */
   wasFull = false;
 
   private readonly isTarget: boolean;
@@ -40,7 +40,7 @@ export class Site implements Labelled {
   private readonly settings: Settings;
   private scored: Scored;
 
-  /** `scoresDisks`: the disks of all stores are known. A score with a disk cannot be compared with one without. */
+  /** `scoresDisks` is true if the disks of all stores are known. A score that includes a disk cannot be compared with one that does not. */
   constructor(
     readonly id: number,
     readonly first: Holding,
@@ -73,7 +73,7 @@ export class Site implements Labelled {
     return this.isTarget && !this.isFull;
   }
 
-  /** The minutes for which its moves so far have used up its `add-peer` limit. */
+  /** The time, in minutes, until which the moves so far have used up the store's `add-peer` limit. */
   get addsUntil(): number {
     return this.addLimit >= LIFTED ? 0 : this.gets.cost / this.addLimit;
   }
@@ -82,12 +82,12 @@ export class Site implements Labelled {
     return this.removeLimit >= LIFTED ? 0 : this.gives.cost / this.removeLimit;
   }
 
-  /** What PD expects its score to be with so much more or less. */
+  /** Returns the score that PD expects the store to have with `deltaMib` more data. */
   expectedScore(deltaMib: number): number {
     return regionScore(this.scored, this.settings, deltaMib);
   }
 
-  /** What its score really becomes. */
+  /** Returns the score that the store really has with `deltaMib` more data. */
   scoreAfter(deltaMib: number): number {
     return regionScore(this.scoredAt(this.mib + deltaMib), this.settings);
   }

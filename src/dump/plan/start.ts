@@ -8,7 +8,10 @@ import type { Holdings } from './disks.ts';
 import { type Copy, expose, Layout, type Placed } from './layout.ts';
 import { Site } from './site.ts';
 
-/** The replicas where the dump has them. `changed` has the Regions of `today`, in their order. */
+/**
+ * Returns the layout before any move, with the replicas where the imported cluster has them. `changed` must have the Regions of `today`, in
+ * the same order.
+ */
 export function firstLayout(today: ImportedCluster, changed: ImportedCluster, { byStore }: Holdings): Layout {
   const scoresDisks = [...byStore].every(
     ([id, { disk }]) => disk !== null || changed.stores.get(id)?.state !== 'Up',
@@ -36,14 +39,14 @@ export function firstLayout(today: ImportedCluster, changed: ImportedCluster, { 
       stoppedAtFirst: stopped,
       stoppedEver: stopped,
     };
-    // PD first leaves a joint change.
+    // PD first completes a pending joint change, so the Region passes through its incoming configuration.
     if (works && region.outgoing.length > 0) expose(placed, copies);
     return placed;
   });
   return new Layout([...sites.values()], regions);
 }
 
-/** PD may still name a leader that has died. The others then elect one. */
+/** Returns a Region's leader. PD may still name a leader that has died, and then the first responding voter is taken as elected. */
 function leaderOf(region: Region, today: ImportedCluster): number | undefined {
   const { leader, voters } = region;
   return [leader, ...voters].find((id) => voters.includes(id) && standingOf(id, region, today) !== 'silent');

@@ -6,7 +6,7 @@ import { planFacts } from './facts.ts';
 import { planOf } from './index.ts';
 import { published } from './published.ts';
 
-/** The plan for an invented cluster, with its facts, their words and the figures of `--json`. Tests only. */
+/** Returns the plan for an invented cluster, with its facts, their English text and the values of `--json`. For tests only. */
 export function planned(sketch: Sketch, text: string, ...more: string[]) {
   const plan = planOf(importedFrom(storeText(sketch), regionText(sketch), ...more), text);
   if (!plan.ok) throw new Error(put(plan.error, english));

@@ -4,7 +4,7 @@ import { type RegionSketch, rowKey, type Sketch } from '../compose.ts';
 import { findingsOf } from '../questions/index.ts';
 import { config, planned } from './testing.ts';
 
-/** Plans for random sick and unequal clusters, against a second count that shares no code with the planner. */
+/** Tests plans for random unhealthy and unequal clusters against a second calculation that shares no code with the planner. */
 
 const ZONES = ['a', 'b', 'c'];
 const MIB = 512;
@@ -16,7 +16,7 @@ interface Store {
   readonly weight: number;
   readonly capacity: number;
   readonly free: number;
-  /** What one replica takes on its disk, in MiB. */
+  /** The space that one replica takes on the store's disk, in MiB. */
   readonly each: number;
   readonly held: number;
 }
@@ -124,7 +124,7 @@ test('a scale-in agrees about what stops and what fits, and is no calmer than th
       const said = losses.find((each) => each.outage?.zone === zone);
       expect(said?.regions ?? [], `seed ${seed}`).toEqual(stopping.map(({ id }) => id));
 
-      // With one replica in each zone, those of a store that leaves can only go to its neighbours.
+      // With one replica in each zone, the replicas of a leaving store can only go to other stores of the same zone.
       const leaving = own.filter(({ id, state }) => id === removed || state === 'Down').map(({ id }) => id);
       const moving = regions.filter(({ voters }) => voters.some((id) => leaving.includes(id)));
       const led = moving.filter((region) => region.leader !== 0 && works(region, stores, []));
@@ -137,9 +137,9 @@ test('a scale-in agrees about what stops and what fits, and is no calmer than th
       return { expected, counted, isFull: room < led.length + joint };
     });
     for (const zone of zones) {
-      // The replica that a joint change gives up frees its room sooner or later.
+      // The outgoing replica of a joint change frees its disk space sooner or later.
       expect(zone.counted, `seed ${seed}`).toBeGreaterThanOrEqual(zone.expected - joint);
-      // A replica for which there is no room can hold up the others of its Region.
+      // A replica for which no store has room can block the moves of its Region's other replicas.
       const isHeldUp = zones.some((other) => other !== zone && other.isFull);
       expect(zone.counted, `seed ${seed}`).toBeLessThanOrEqual(isHeldUp ? Infinity : zone.expected + joint);
     }

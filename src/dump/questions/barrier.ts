@@ -5,14 +5,17 @@ import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
-/** Calls in which an actor only waits for another one: for input, or for room in its output. */
+/** Matches the await-tree spans in which an actor only waits for another actor: for input, or for room in its output. */
 const WAITS_FOR_OTHERS = /Input|Output|^Merge|^Receiver|^dispatch|receive_barrier|^Epoch|^Subtask/;
 const EXECUTOR = /^(?!Epoch)[A-Z]\w+ [\dA-F]+\b/;
 const STATE_STORE = /store|hummock/;
-/** A barrier reaches the actors at slightly different times: a lead of this share means nothing. */
+/** Waiting times within this share of each other count as a tie, because a barrier reaches the actors at slightly different times. */
 const TIE = 0.02;
 
-/** In an await-tree a line waits for the lines below it. Of the actors that are busy themselves, the one in the oldest epoch holds the barrier. */
+/**
+ * Finds the actor that holds up the barrier: of the actors that are busy themselves, the one in the oldest epoch. In an await-tree, a line
+ * waits for the lines below it.
+ */
 export function barrier({ actors }: ImportedCluster): Fact[] {
   if (actors.length === 0) return [];
   const busy = actors
@@ -46,7 +49,7 @@ export function barrier({ actors }: ImportedCluster): Fact[] {
 
 function workOf({ id, spans }: StreamActor) {
   const epoch = spans.find(({ name }) => name.startsWith('Epoch'));
-  // The last leaf: a subtask stands below the executor that waits for it.
+  // Take the last leaf of the tree, because a subtask is printed below the executor that waits for it.
   const at = spans.findLastIndex(
     ({ name, indent }, i) => (spans[i + 1]?.indent ?? 0) <= indent && !WAITS_FOR_OTHERS.test(name),
   );

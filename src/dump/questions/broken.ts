@@ -13,7 +13,7 @@ import { isFull } from '../room.ts';
 import { commits, hasMajority, silentOf, standingOf } from '../voting.ts';
 import { isEveryStoreUp, lacksManyLeaders } from '../unreported.ts';
 
-/** What is wrong at the time of the dump. */
+/** Returns facts on the health of stores and Regions at the time when the texts were taken. */
 export function broken(imported: ImportedCluster): Maybe<Fact> {
   const { regions, whole } = imported;
   const stores = [...imported.stores.values()].filter(({ state }) => state !== 'Tombstone');

@@ -3,13 +3,16 @@ import type { LogLine } from '../read/reading.ts';
 import { MINUTE, tsoMs } from '../time.ts';
 import type { Fact } from './fact.ts';
 
-/** While a trouble lasts, its line comes again: every five minutes at the slowest. Two rounds may be missing. */
+/**
+ * A log line older than this no longer describes the present. A lasting problem is logged at least every five minutes, and two repeats may
+ * be missing.
+ */
 const REPEAT_MS = 11 * MINUTE;
 
-/** What newer figures say of the trouble in a line; null: nothing. */
+/** What newer data says about the problem in a log line; null if it says nothing. */
 export type Evidence = 'over' | 'lasts' | null;
 
-/** A log line speaks of its own time. The fact of an old line becomes a note, unless newer figures bear it out. */
+/** Adjusts a fact for the age of its log line. The fact of an old line becomes a note, unless newer data confirms the problem. */
 export function dated(
   found: Fact | false,
   atMs: number | null,
@@ -26,7 +29,10 @@ export function dated(
   return ms > MINUTE ? { ...found, more: [...found.more, ['log.at', atMs]] } : found;
 }
 
-/** The same for a line on what holds a checkpoint. One that names no changefeed is over when all have passed its time. */
+/**
+ * Like `dated`, for a log line on what holds a checkpoint back. If the line names no changefeed, its problem is over once all running
+ * changefeeds have passed its time.
+ */
 export function datedByCheckpoints(
   found: Fact | false,
   { atMs, fields }: LogLine,

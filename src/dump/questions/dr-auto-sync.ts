@@ -6,7 +6,7 @@ import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 
-/** While the sites are in sync, a write needs a voter in each of them besides its majority. */
+/** Facts about DR auto-sync. While the two sites are in sync, a write needs a voter in each site as well as a majority. */
 
 export function drAutoSync({ replicationMode: mode }: ImportedCluster): Fact | false {
   if (mode === null) return false;
@@ -17,18 +17,19 @@ export function drAutoSync({ replicationMode: mode }: ImportedCluster): Fact | f
     : fact('note', ['dr.mode', primary, dr], [['dr.waits', waitStoreMs]]);
 }
 
-/** The losses that name no stores, and how many die in each. */
+/** The ids of the loss facts that name no particular stores, and how many stores fail in each. */
 const ANY_STORES = new Map<Sentence[0], number>([
   ['all.any-store', 1],
   ['all.any-pair', 2],
 ]);
 
-/** Corrects the losses that are harmless by majority alone. */
+/** Corrects the loss facts for DR auto-sync, under which a loss that leaves a majority may still make writes wait. */
 export function underReplicationMode(losses: Maybe<Fact>, imported: ImportedCluster): Maybe<Fact> {
   const mode = imported.replicationMode;
   if (mode === null || mode.state === 'async') return losses;
   const sites = sitesOf(mode, imported);
-  // For each way in which Regions lie, their living voters in one site. Without Regions: the stores of a site.
+  // The sets of stores of which one must survive: for each placement of Regions, its live voters in one site. Without all Regions, the
+  // stores of a site.
   const needed = sites.flatMap((site) =>
     imported.whole.has('region')
       ? unique(imported.regions.map(({ voters }) => voters.filter((id) => site.includes(id)).join()))
@@ -47,12 +48,12 @@ export function underReplicationMode(losses: Maybe<Fact>, imported: ImportedClus
     const stores = any === 0 ? loss.stores : (hit[0] ?? []);
     const says: Sentence =
       zone === undefined ? ['dr.stores', stores, mode.waitStoreMs] : ['dr.zone', zone, mode.waitStoreMs];
-    // The simulation knows only majorities, and would show no wait.
+    // Offer no outage to simulate: the simulation models only majorities, and would show no wait.
     return fact('risk', says, [['dr.then']], { stores });
   });
 }
 
-/** The living stores of each site; none where the texts do not tell the sites apart. */
+/** Returns the live stores of each DR site; empty if the texts do not distinguish the sites. */
 function sitesOf({ labelKey, primary, dr }: DrAutoSync, imported: ImportedCluster): number[][] {
   const sites = [primary, dr].map((name) =>
     idsOf(imported.tikv.filter(({ id, labels }) => labels.get(labelKey) === name && !isDead(id, imported))),

@@ -1,16 +1,16 @@
 import type { Sentence } from '../words/index.ts';
 
-/** The most urgent first. `note` is neither good nor bad. */
+/** The states of a fact, the most urgent first. `note` is neither good nor bad. */
 export const STATES = ['broken', 'risk', 'note', 'fine', 'unknown'] as const;
 
-/** What dies in a simulation. */
+/** The stores that fail in a simulated outage. */
 export interface Outage {
   readonly stores: readonly number[];
-  /** Where they are a whole zone. */
+  /** The zone's name, if the failing stores are a whole zone. */
   readonly zone?: string;
 }
 
-/** What operators see, and the stories of the library that look like it. */
+/** Maps each symptom that operators see to the stories of the library that show it. */
 export const SYMPTOMS = {
   unresolved: ['stuck-lock', 'one-lock-holds-all', 'stuck-quorum'],
   ddl: ['ddl-job-lock', 'ddl-index-stops-checkpoint'],
@@ -32,19 +32,19 @@ export type Symptom = keyof typeof SYMPTOMS;
 export interface Fact {
   readonly state: (typeof STATES)[number];
   readonly says: Sentence;
-  /** Why, and what to do. */
+  /** Further sentences of the fact: the cause, and what to do. */
   readonly more: readonly Sentence[];
   readonly regions: readonly number[];
   readonly stores: readonly number[];
   readonly symptom?: Symptom;
   readonly outage?: Outage;
-  /** The zone whose loss it is about, where there is nothing to simulate. */
+  /** The zone whose loss the fact is about, if there is no `outage` to simulate. */
   readonly zone?: string;
   /** Pairs of stores and how many Regions stop without them, the worst first. */
   readonly pairs?: readonly { readonly stores: readonly [number, number]; readonly stop: number }[];
 }
 
-/** `false` stands for what does not hold, so that lists can be written as `[condition && …]`. */
+/** A list in which `false` marks an absent item, so that items can be written as `condition && …`. */
 export type Maybe<T> = readonly (T | false)[];
 export const holding = <T>(list: Maybe<T>): T[] => list.filter((each): each is T => each !== false);
 

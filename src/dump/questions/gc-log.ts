@@ -11,12 +11,12 @@ import type { Fact, Maybe } from './fact.ts';
 
 /** TiDB's own entry among the safe points of services. */
 export const TIDB = 'gc_worker';
-/** Two rounds at the default tidb_gc_run_interval. */
+/** Two GC rounds at the default tidb_gc_run_interval. */
 const ROUNDS_MS = 21 * MINUTE;
-/** The default life time and interval put a safe point 20 minutes back. */
+/** A safe point older than this is unusual: the default GC life time and interval put it 20 minutes back. */
 export const USUAL_AGE_MS = 60 * MINUTE;
 
-/** What TiDB's GC worker says of its rounds, and TiCDC of what it has lost to them. */
+/** Returns facts from the log lines of TiDB's GC worker about its rounds, and from those of TiCDC about data lost to GC. */
 export function gcLog(imported: ImportedCluster): Maybe<Fact> {
   const round = linesOf('gc-round', imported).at(-1);
   const roundMs = tsoMs(round?.fields['safepoint']);
@@ -31,7 +31,7 @@ export function gcLog(imported: ImportedCluster): Maybe<Fact> {
   const untilRound = ({ atMs }: LogLine): Evidence =>
     (round?.atMs ?? 0) > (atMs ?? Infinity) ? 'over' : null;
   const ofBlocker = (heldMs: number, isSession: boolean): Evidence => {
-    // A session holds TiDB's own safe point; a service holds only what is collected.
+    // A session holds back TiDB's own safe point; a service holds back only the GC safe point.
     const ownMs = isSession ? (imported.safePoints.find(({ service }) => service === TIDB)?.atMs ?? 0) : 0;
     if (Math.max(ownMs, collectedMs) > heldMs) return 'over';
     return Math.max(ownMs, tsoMs(imported.gcSafePoint) ?? 0) >= heldMs - 1 ? 'lasts' : null;
@@ -55,7 +55,7 @@ export function gcLog(imported: ImportedCluster): Maybe<Fact> {
   });
   const troubles = [
     ...blocked,
-    // TiDB logs this too when a session or a service is the cause.
+    // TiDB also logs a skipped round when a session or a service blocks GC, so report it only if nothing blocks.
     ...(blocked.length > 0 ? [] : last('gc-skipped')).map((line) => {
       const ms = momentMs(line.fields['lastsafepoint'] ?? '');
       return tell(line, ['gc.skipped'], [ms !== null && ['gc.stays', ms]], untilRound(line), 'note');
@@ -85,7 +85,10 @@ export function gcLog(imported: ImportedCluster): Maybe<Fact> {
   ];
 }
 
-/** This does not pass with time: only a checkpoint that has moved on ends it. */
+/**
+ * Returns the fact for a changefeed whose data was garbage collected. The fact does not expire: only a checkpoint that has advanced ends
+ * it.
+ */
 function lost(line: LogLine, imported: ImportedCluster): Fact | false {
   const code = /Err(?:GCTTLExceeded|SnapshotLostByGC|StartTsBeforeGC)/.exec(line.message)?.[0] ?? '';
   const id = line.fields['changefeed'] ?? /changefeed\(([\w/-]+)\)/.exec(line.message)?.[1] ?? '?';

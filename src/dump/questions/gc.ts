@@ -14,7 +14,7 @@ const TTL_MS = DAY;
 const LIFE_TIME_MS = 10 * MINUTE;
 const LAPSES_MAX = 3;
 
-/** Who keeps old versions from being collected, and until when. */
+/** Returns facts on who keeps old versions from being garbage collected, and until when. */
 export function gc(imported: ImportedCluster): Maybe<Fact> {
   const logged = groupBy(linesOf('safe-point', imported), ({ fields }) => fields['serviceid'] ?? '?');
   const ofLog = holding(gcLog(imported));
@@ -31,7 +31,10 @@ export function gc(imported: ImportedCluster): Maybe<Fact> {
 
 const expiry = (ms: number | null): Sentence => (ms === null ? ['gc.for-ever'] : ['gc.expires', ms]);
 
-/** The lowest safe point that has not expired counts. Two of them may differ in their last digit only. */
+/**
+ * Returns facts on the service safe points. The lowest that has not expired holds GC back, and two of them may differ only in their last
+ * digit.
+ */
 function safePoints(
   { safePoints: all, gcSafePoint, latestMs, whole }: ImportedCluster,
   isExplained: boolean,
@@ -77,7 +80,10 @@ function safePoints(
   ];
 }
 
-/** A failed changefeed holds garbage collection too, unless that made it fail (tiflow: cdc/model/changefeed.go, NeedBlockGC). */
+/**
+ * Returns the fact on how a changefeed holds GC back. A failed changefeed does so too, unless GC made it fail (tiflow:
+ * cdc/model/changefeed.go, NeedBlockGC).
+ */
 function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): Fact | false {
   const { id, state, checkpointMs, error } = changefeed;
   if (state === 'finished' || state === 'removed') return false;
@@ -85,7 +91,7 @@ function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): Fact
   const runs = state === 'normal' || hasRecovered(changefeed);
   const collectedMs = tsoMs(imported.gcSafePoint);
   if (!runs && /GCTTLExceeded|LostByGC|BeforeGC/.test(error)) return lostChangefeed(id, error, checkpointMs);
-  // The answer of a running changefeed may simply be the older paste.
+  // A running changefeed behind the GC safe point is not reported as lost: its status may simply be the older paste.
   if (!runs && (collectedMs ?? 0) > checkpointMs) return lostChangefeed(id, '', checkpointMs);
   const holds = runs
     ? nowMs - checkpointMs > LIFE_TIME_MS
@@ -100,7 +106,7 @@ function changefeedFact(changefeed: Changefeed, imported: ImportedCluster): Fact
   });
 }
 
-/** PD logs each renewal of a safe point. */
+/** Returns the fact on a service's safe point and its lapses, from the lines in which PD logs each renewal. */
 function renewals(service: string, lines: readonly LogLine[]): Fact | false {
   const endOf = (line?: LogLine): number | null => plausible(Number(line?.fields['expireat']) * SECOND);
   const atMs = tsoMs(lines.at(-1)?.fields['safepoint']);

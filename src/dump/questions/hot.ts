@@ -3,10 +3,10 @@ import { groupBy, highest, idsOf, sum } from '../lists.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 
-/** A store with so many times the mean flow stands out. */
+/** A store counts as hot if its traffic exceeds the mean by this factor. */
 const SKEW = 1.5;
 
-/** The busiest store of each list, and whether one Region or several make it so. */
+/** Returns facts on the busiest store in each list of hot spots, and on whether one Region or several cause its load. */
 export function hot(imported: ImportedCluster): Maybe<Fact> {
   const lists = [...groupBy(imported.heat, ({ of, regions }) => `${of} ${regions === null}`).values()];
   return [

@@ -28,13 +28,13 @@ import { traffic, USD_PER_GB } from './traffic.ts';
 import { proven } from './unproven.ts';
 import { warnings } from './warnings.ts';
 
-/** With `isTroubleOnly`, a question may leave out costly facts that can be neither broken nor a risk. */
+/** Options for computing the facts of a topic. With `isTroubleOnly`, a topic may skip costly facts that can be neither broken nor a risk. */
 interface Asking {
   readonly usdPerGb: number;
   readonly isTroubleOnly: boolean;
 }
 
-/** One file for each, the most important first. */
+/** The functions that compute each topic's facts, the most important topic first. Each topic has its own file. */
 const TOPICS = {
   layout,
   broken: (imported: ImportedCluster) => [
@@ -64,10 +64,10 @@ const TOPICS = {
 
 const ALL_TOPICS = Object.keys(TOPICS) as (keyof typeof TOPICS)[];
 
-/** What invented Regions can answer. */
+/** The topics that can be answered from made-up Regions. */
 const OF_LAYOUT: readonly string[] = ['layout', 'loss', 'placement'];
 
-/** A log of a day has thousands of one kind. */
+/** The most facts shown for one topic. A day's log can give thousands of one kind. */
 const FACTS_MAX = 24;
 
 export interface Section {
@@ -76,19 +76,19 @@ export interface Section {
 }
 
 export interface Findings {
-  /** What the texts are of. */
+  /** Sentences that summarize the cluster that the texts describe. */
   readonly summary: readonly Sentence[];
-  /** What could not be read. */
+  /** Sentences on the parts of the texts that could not be parsed. */
   readonly problems: readonly Sentence[];
   readonly sections: readonly Section[];
 }
 
-/** Everything that the texts say without a simulation. Topics in which something is broken come first. */
+/** Returns all facts that follow from the texts without a simulation. Topics in which something is broken come first. */
 export function findingsOf(imported: ImportedCluster, usdPerGb = USD_PER_GB, topics = ALL_TOPICS): Findings {
   return answers(imported, topics, { usdPerGb, isTroubleOnly: false });
 }
 
-/** Only what is broken or at risk, and what is not known about health. */
+/** Returns only the facts that are broken or a risk, and the unknown ones about health and losses. */
 export function troubleOf(imported: ImportedCluster): Findings {
   const all = answers(imported, ALL_TOPICS, { usdPerGb: 0, isTroubleOnly: true });
   const sections = all.sections.flatMap(({ topic, facts }) => {
@@ -149,7 +149,7 @@ const OF_CLUSTER: readonly Kind[] = ['store', 'region', 'servers'];
 function missing(imported: ImportedCluster, isAnswered: boolean): Sentence[] {
   const { kinds, whole, settings } = imported;
   if (imported.isInvented) return holding([unplaced(imported)]);
-  // A list is asked for only where a pasted text would gain from it.
+  // Ask for a missing list only if it would improve the answers about a text that was pasted.
   const lacks = (kind: Kind, wantedBy: readonly Kind[]): boolean =>
     !whole.has(kind) && wantedBy.some((each) => kinds.has(each));
   return holding<Sentence>([

@@ -6,13 +6,13 @@ import type { Instance, Store } from '../read/reading.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
-/** The rows of `tiup cluster display` that are not Up, whatever their role. */
+/** Reports the rows of `tiup cluster display` that are not Up, whatever their role. */
 
 const MONITORS = ['prometheus', 'grafana', 'alertmanager', 'tidb-dashboard'];
-/** The cluster or its changefeeds stand still when none of these answers. */
+/** The roles without which the cluster or its changefeeds stop, if no instance of the role responds. */
 const SERVICES = ['tidb', 'cdc', 'tiproxy', 'tso', 'pd'];
 
-/** The last row for each address. */
+/** Returns the last pasted row of `tiup cluster display` for each address. */
 const instancesOf = ({ readings }: ImportedCluster): Instance[] =>
   bestOfEach(
     readings.flatMap((each) => each.instances),
@@ -23,7 +23,7 @@ const instancesOf = ({ readings }: ImportedCluster): Instance[] =>
 const storesAt = (row: Instance, { stores }: ImportedCluster): Store[] =>
   [...stores.values()].filter((store) => isAt(store, row));
 
-/** Rows of TiKV that are not Up, and that no fact about Regions can count, because no text gives their ids. */
+/** Returns the TiKV instances that are not Up and that no fact about Regions can include, because no text gives their store ids. */
 export function unmatchedTrouble(imported: ImportedCluster): Instance[] {
   if (imported.whole.has('store')) return [];
   return instancesOf(imported).filter(
@@ -35,7 +35,7 @@ export function unmatchedTrouble(imported: ImportedCluster): Instance[] {
   );
 }
 
-/** Whether another fact of the health section names it. */
+/** True if another fact of the health section already names this instance. */
 function isNamed(row: Instance, imported: ImportedCluster): boolean {
   if (row.role === 'pd') return imported.members.some((each) => isAt(each, row) && each.state !== 'Up');
   return storesAt(row, imported).some(({ id, state }) => state !== 'Tombstone' && isDead(id, imported));

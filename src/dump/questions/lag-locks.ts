@@ -4,7 +4,10 @@ import { tsoMs } from '../time.ts';
 import type { Sentence } from '../words/index.ts';
 import type { Maybe } from './fact.ts';
 
-/** The locks in a leader's `the max gap of`. A follower's line has none (tikv: components/resolved_ts/src/endpoint.rs, resolver.rs). */
+/**
+ * Describes the locks in a leader's log line `the max gap of`. A follower's line has none (tikv: components/resolved_ts/src/endpoint.rs,
+ * resolver.rs).
+ */
 export function locksOfGap({ fields }: LogLine): Maybe<Sentence> {
   const { lastresolveattempt: attempt = '', minlock = '', minmemorylock = '', locknum } = fields;
   const reason = /reason(?:=|: \W*)(\w+)\W/.exec(attempt)?.[1];
@@ -17,11 +20,11 @@ export function locksOfGap({ fields }: LogLine): Maybe<Sentence> {
     return [
       ['lag.lock', stopped.key],
       startOf(stopped),
-      // The Region's locks are read after the attempt, and may be another transaction's by then.
+      // TiKV reads the Region's locks after the resolve attempt, and by then they may belong to another transaction.
       oldest.ts === stopped.ts && holds,
       locknum === '0' && ['lag.lock-gone'],
     ];
-  // A busy store always has some lock. Without the attempt's word, these are named and not blamed.
+  // A busy store always has some lock. If the resolve attempt gives no lock as its reason, the oldest locks are listed but not blamed.
   const inMemory = lockIn(minmemorylock);
   const ofRegion: Maybe<Sentence> = [['lag.oldest-lock', oldest.key], startOf(oldest), holds];
   const ofStore: Maybe<Sentence> = [['lag.oldest-memory-lock', inMemory.key], startOf(inMemory)];
@@ -29,7 +32,7 @@ export function locksOfGap({ fields }: LogLine): Maybe<Sentence> {
 }
 
 interface Lock {
-  /** `?` where the log redacts it, or the line is cut. */
+  /** The locked key; `?` if the log redacts it, or the line is cut off. */
   readonly key: string;
   readonly ts: string | undefined;
 }

@@ -8,13 +8,16 @@ import { dated, datedByCheckpoints } from './dated.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 
-/** TiCDC calls a table slow from here on. */
+/** The lag from which TiCDC considers a table slow. */
 export const SLOW_MS = 30 * SECOND;
 
 export const changefeedOf = ({ fields: { changefeed } }: LogLine): Sentence | false =>
   changefeed !== undefined && ['lag.of', changefeed];
 
-/** The new architecture names a table only in the lines of its event store; their subscription joins them to the others. */
+/**
+ * Returns a function that finds the table of a log line. TiCDC's new architecture names the table only in the lines of its event store, so
+ * other lines are joined to those by subscription id.
+ */
 export function tableFinder(imported: ImportedCluster): (line: LogLine) => string | undefined {
   const tables = new Map(
     linesOf('late-table', imported).map(({ fields }) => [fields['subid'], fields['tableid']]),
@@ -22,7 +25,7 @@ export function tableFinder(imported: ImportedCluster): (line: LogLine) => strin
   return ({ fields: { tableid, subid } }) => tableid ?? (subid === undefined ? undefined : tables.get(subid));
 }
 
-/** What TiCDC says that it waits for, other than a Region. */
+/** Returns facts on what TiCDC's log says it is waiting for, other than a Region. */
 export function waits(imported: ImportedCluster): Maybe<Fact> {
   const tableOf = tableFinder(imported);
   const each = (kind: LogLine['kind'], keys: readonly string[], say: (line: LogLine) => Fact | false) =>
@@ -85,7 +88,10 @@ export function waits(imported: ImportedCluster): Maybe<Fact> {
   ];
 }
 
-/** Changes pass from the log puller through the event service to the dispatcher, which writes them. */
+/**
+ * Returns the fact on which stage delays a slow dispatcher. Changes pass from the log puller through the event service to the dispatcher,
+ * which writes them.
+ */
 function dispatcher(line: LogLine): Fact | false {
   const { fields, atMs } = line;
   const [ms = null, sent = null, received = null] = [
@@ -104,7 +110,7 @@ function dispatcher(line: LogLine): Fact | false {
   );
 }
 
-/** One dispatcher writes a DDL or a syncpoint, once all that it concerns have reached it. */
+/** Returns the fact on a pending DDL or syncpoint. One dispatcher writes it, once all affected dispatchers have reached it. */
 function barrier(line: LogLine): Fact | false {
   const { fields, atMs } = line;
   const ms = ageOf(fields['committs'], atMs);

@@ -11,12 +11,12 @@ import type { Fact, Maybe } from './fact.ts';
 import { locksOfGap } from './lag-locks.ts';
 import { changefeedOf, SLOW_MS, tableFinder, waits } from './lag-waits.ts';
 
-/** `mDDLJob`: the keys that every changefeed follows. */
+/** `mDDLJob` in hexadecimal: the prefix of the DDL job keys, which every changefeed follows. */
 const DDL_JOBS = '6d44444c4a6f62';
 /** From v6.2 on, DDL jobs are rows of tables whose ids lie just below 2^48. */
 const DDL_TABLES = /^28147497671065\d$/;
 
-/** Who holds a checkpoint back. An age is the time of a line less the timestamp in it. */
+/** Returns facts on what holds a checkpoint back. An age is the time of a log line minus the timestamp in that line. */
 export function lag(imported: ImportedCluster): Maybe<Fact> {
   const tables = newestLines('slow-table', ['changefeed', 'tableid'], imported);
   const gaps = bestOfEach(
@@ -76,7 +76,7 @@ function slowTable(line: LogLine): Fact | false {
   );
 }
 
-/** The Region that is furthest behind comes first. */
+/** Returns facts on the Regions whose resolved ts is stuck, the one furthest behind first. */
 function stuckRegions(imported: ImportedCluster): Maybe<Fact> {
   const silent = linesByRegion('silent', imported);
   const locks = linesByRegion('locks', imported);
@@ -107,7 +107,7 @@ function stuckRegions(imported: ImportedCluster): Maybe<Fact> {
     .map(([region, line]) => datedByCheckpoints(stuck(region, line), line, imported));
 }
 
-/** What the span of a line replicates: the DDL jobs, or a table. */
+/** Returns what the span in a log line replicates: the DDL jobs, or a table. */
 function spanOf(
   { fields }: LogLine,
   tableId: string | undefined,
@@ -118,7 +118,7 @@ function spanOf(
   return { isDdl: false, holds: table > 0 && ['lag.table', table] };
 }
 
-/** Incremental scans that have not ended, unless a later line of their Region says that they have. */
+/** Returns facts on unfinished incremental scans. A scan is left out if a later log line of its Region shows that it has ended. */
 function scans(imported: ImportedCluster): Maybe<Fact> {
   const tableOf = tableFinder(imported);
   const ends = [linesByRegion('scanned', imported), linesByRegion('unresolved', imported)];
@@ -164,7 +164,7 @@ function scans(imported: ImportedCluster): Maybe<Fact> {
   ];
 }
 
-/** TiKV names the one Region that is furthest behind. */
+/** Returns the fact for the log line in which TiKV names the Region whose resolved ts is furthest behind. */
 function gap(line: LogLine): Fact | false {
   const { message, fields } = line;
   const ms = durationMs(fields['gap']);
@@ -176,7 +176,10 @@ function gap(line: LogLine): Fact | false {
   });
 }
 
-/** The error stays in the answer for a while after the retry has worked. */
+/**
+ * True if a changefeed's checkpoint has passed the time of its error. TiCDC keeps reporting the error for a while after a retry has
+ * succeeded.
+ */
 export const hasRecovered = ({ state, checkpointMs, errorMs }: Changefeed): boolean =>
   (state === 'warning' || state === 'normal') && checkpointMs > (errorMs ?? Infinity);
 
@@ -208,7 +211,10 @@ function changefeedFact(changefeed: Changefeed, nowMs: number | null): Fact {
   );
 }
 
-/** A text in which the same changefeed has a checkpoint is the newer one. */
+/**
+ * Returns facts on changefeeds without a checkpoint. If another text gives a checkpoint for the same changefeed, that text is the newer
+ * one.
+ */
 function unstartedFacts({ unstarted, changefeeds }: ImportedCluster): Fact[] {
   return unstarted
     .filter(({ id }) => id === '?' || changefeeds.every((other) => other.id !== id))

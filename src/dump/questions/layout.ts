@@ -2,7 +2,7 @@ import type { ImportedCluster } from '../cluster.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 
-/** What a layout gets wrong before it is deployed. */
+/** Returns facts on the mistakes in a topology that is not deployed yet. */
 export function layout(imported: ImportedCluster): Maybe<Fact> {
   if (!imported.isInvented) return [];
   const { regions, tikv, settings, zones, zoneLabel, hasRules } = imported;

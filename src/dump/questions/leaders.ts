@@ -13,13 +13,13 @@ import { SLOW_SCORE } from './slow.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
 const BALANCE_LEADER = 'balance-leader-scheduler';
-/** Leaders that one store may have too many, and the other too few. */
+/** PD's default tolerance when it balances by count: how many leaders one store may have too many, and the other too few. */
 const TOLERANCE = 5;
-/** By size, the tolerance is this share of the Regions of the fullest store, and at least one. */
+/** When PD balances leaders by size, its tolerance is this share of the fullest store's Regions, and at least one Region. */
 const SIZE_TOLERANCE = 0.005;
 const YOUNG_MS = 30 * MINUTE;
 
-/** Whether PD would even leaders out, and what keeps it from that. */
+/** Returns facts on whether PD would balance the leaders, and on what prevents it. */
 export function leaders(imported: ImportedCluster): Maybe<Fact> {
   const ordered = holding(orders(imported));
   return [
@@ -31,7 +31,7 @@ export function leaders(imported: ImportedCluster): Maybe<Fact> {
   ];
 }
 
-/** What people have told PD. */
+/** Returns facts on the schedulers and limits with which operators have restricted PD. */
 function orders(imported: ImportedCluster): Maybe<Fact> {
   const { evicted, granted, paused, settings } = imported;
   return [
@@ -53,7 +53,10 @@ function orders(imported: ImportedCluster): Maybe<Fact> {
   ];
 }
 
-/** Only stores that the rules let lead the same ranges can be compared. */
+/**
+ * Checks the balance of leaders within each group of stores that the placement rules allow to lead the same ranges. Other stores cannot be
+ * compared.
+ */
 function byRules(imported: ImportedCluster): Maybe<Fact> {
   if (!imported.hasRules || doubtOf(imported) !== false) return [balance(imported.tikv, imported)];
   const sets = ruleSetsOf(imported).map((rules) => {
@@ -70,7 +73,10 @@ function byRules(imported: ImportedCluster): Maybe<Fact> {
   );
 }
 
-/** A whole zone without leaders looks like a rule, unless it is one store that a scheduler may be emptying. */
+/**
+ * Returns a warning if placement rules that were not pasted may explain a store's few leaders. A whole zone without leaders suggests a
+ * rule, unless the zone is one store whose leaders a scheduler may be evicting.
+ */
 function doubtAbout({ id }: Store, imported: ImportedCluster): Sentence | false {
   const zone = zoneOf(id, imported);
   const members = (zone === '' ? undefined : imported.zones.get(zone)) ?? [];
@@ -93,7 +99,7 @@ function balance(among: readonly Store[], imported: ImportedCluster): Fact | fal
       slowScore < SLOW_SCORE &&
       !imported.evicted.includes(id),
   );
-  // Without a version or settings, the scores tell what PD compares.
+  // Without a version or settings, the stores' leader scores show whether PD balances by size or by count.
   const bySize =
     settings.leadersBySize ||
     knowing(stores, 'leaderMib').some(
@@ -129,7 +135,7 @@ function balance(among: readonly Store[], imported: ImportedCluster): Fact | fal
   );
 }
 
-/** How far scores may differ before PD moves a leader, for a weight of 1: in leaders, or by size in MiB. */
+/** Returns how far leader scores may differ before PD moves a leader, for a weight of 1. The unit is leaders, or MiB if PD balances by size. */
 function toleranceOf(
   stores: readonly Store[],
   bySize: boolean,
@@ -142,7 +148,7 @@ function toleranceOf(
   return (tolerantSizeRatio || Math.max(1, mostReplicas * SIZE_TOLERANCE)) * meanMib;
 }
 
-/** Counts may be even while one store leads nearly all data, in Regions that are larger than TiKV makes them. */
+/** Warns if one store leads nearly all data, in Regions above the split size. The counts of leaders may be even all the same. */
 function largeRegions({ tikv, whole, settings }: ImportedCluster): Fact | false {
   const sized = knowing(tikv, 'leaders', 'leaderMib');
   const store = highest(sized, ({ leaderMib }) => leaderMib);

@@ -6,10 +6,10 @@ import type { Sentence } from '../words/index.ts';
 import { fact, holding } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 
-/** So few Regions were asked for one by one. */
+/** If at most this many Regions were pasted, the operator is taken to have asked for each, and each gets its own facts. */
 export const FEW = 3;
 
-/** What the texts list without the rest of the cluster: single Regions, and Regions without their replicas. */
+/** Returns facts on Regions that were pasted without the rest of the cluster: single Regions, and Regions without their replicas. */
 export function listed(imported: ImportedCluster): Maybe<Fact> {
   const known = new Set(idsOf(imported.regions));
   const alone = [...imported.details.values()].filter(({ id }) => !known.has(id));
@@ -23,7 +23,7 @@ export function listed(imported: ImportedCluster): Maybe<Fact> {
   ];
 }
 
-/** Health, as far as a part of the stores shows it. */
+/** Returns a note that all pasted stores are Up, if they are only some of the cluster's stores. */
 export function someStores({ stores, whole }: ImportedCluster): Fact | false {
   const all = [...stores.values()];
   const areUp = all.length > 1 && all.every(({ state, lacks }) => state === 'Up' && !lacks?.state);
@@ -37,7 +37,7 @@ function described(
   { settings }: ImportedCluster,
 ): Fact {
   const [first, last] = [start, end].map((key) => tableKey(decoded(key ?? '')));
-  // A Region that ends where a table begins has nothing of that table.
+  // A Region that ends where a table begins holds no data of that table.
   const through = last && first ? last.table - Number(last.rest === '') : null;
   const isLarge = mib > 4 * settings.splitMib;
   return fact(
@@ -87,7 +87,7 @@ function withoutReplicas(details: readonly RegionDetail[]): Maybe<Fact> {
   ];
 }
 
-/** What the facts take for granted because the texts leave it out. */
+/** Returns a sentence for each thing that the facts assume because the texts leave it out. */
 export function assumptions(imported: ImportedCluster): Sentence[] {
   const stores = [...imported.stores.values()];
   const lacking = (what: 'leader' | 'roles' | 'health'): boolean =>

@@ -11,7 +11,7 @@ const slowRegion = (agoS: number, Initialized = true): string =>
 const SLOW_REGION = logLine('event feed finds a initialized slow region', {
   ...{ changefeed: 'orders', tableID: 210, slowRegion: slowRegion(3_600) },
 });
-/** Eight hours before now. */
+/** A log line from eight hours before `NOW`. */
 const MORNING = logLine(
   'schedulerv3: slow table',
   { changefeed: 'orders', tableID: 210, checkpointTs: tso(28_845), resolvedTs: tso(28_801) },
@@ -42,7 +42,7 @@ const STEPS =
 const actor = (id: number, s: number, call: string): string =>
   `Actor ${id}: \`mv\` [900s]\n  Epoch 7 [!!! ${s}s]\n    HashAgg ${id}02 [!!! 9s]\n      ${call} [!!! 9s]\n`;
 
-/** The states are those of all facts but the list of what is missing. */
+/** The test cases. `states` has the states of all facts, except those about missing texts. */
 const CASES: readonly (readonly [name: string, text: string, states: string, ...says: string[]])[] = [
   [
     'a slow Region of the classic architecture',

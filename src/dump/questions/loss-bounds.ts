@@ -8,19 +8,25 @@ import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
-/** Of `all` Regions, so many stop. Where the stores have no counts, `all` is 1: none, perhaps some, or all. */
+/**
+ * How many of `all` Regions a loss stops, at least and at most. If the stores have no replica counts, `all` is 1, and the bounds mean none,
+ * perhaps some, or all.
+ */
 export interface Bounds {
   readonly least: number;
   readonly most: number;
   readonly all: number;
-  /** If replicas are spread as evenly as they can be. */
+  /** How many Regions stop if replicas are spread as evenly as possible. */
   readonly even: number;
   readonly isCounted: boolean;
 }
 
 const holdersOf = ({ tikv }: ImportedCluster): Store[] => tikv.filter(({ replicas }) => replicas !== 0);
 
-/** Gives what stops when some stores die, by the list of all stores alone; null where that cannot be told. */
+/**
+ * Returns a function that bounds how many Regions stop when given stores fail, from the list of all stores alone. Null if that list is not
+ * enough.
+ */
 export function boundsBy(imported: ImportedCluster): ((dying: readonly Store[]) => Bounds) | null {
   const replicas = votersOfAll(imported);
   const holders = holdersOf(imported);
@@ -31,7 +37,7 @@ export function boundsBy(imported: ImportedCluster): ((dying: readonly Store[]) 
   return (dying) => {
     const gone = holders.filter((store) => dying.includes(store) || isDead(store.id, imported));
     const lost = sum(gone, (store) => store.replicas ?? 0);
-    // Each Region loses from `low` to `high` replicas, since a store has at most one of them.
+    // Each Region loses between `low` and `high` replicas, since a store holds at most one replica of a Region.
     const low = Math.max(0, replicas - (holders.length - gone.length));
     const high = Math.min(replicas, gone.length);
     const bounded = (count: number): number => {
@@ -45,13 +51,13 @@ export function boundsBy(imported: ImportedCluster): ((dying: readonly Store[]) 
   };
 }
 
-/** By how many Regions stop, at least and at most. */
+/** Returns the state of a fact, given the fewest and the most Regions that stop. */
 function stateOf(least: number, most: number): Fact['state'] {
   if (least > 0) return 'risk';
   return most > 0 ? 'unknown' : 'fine';
 }
 
-/** What the counts of all stores say about losses when the Regions are not there. */
+/** Estimates the effect of losses from the replica counts of all stores, for when the Regions were not pasted. */
 export function lossBounds(imported: ImportedCluster): Fact[] {
   const replicas = votersOfAll(imported);
   const holders = holdersOf(imported);
@@ -94,7 +100,7 @@ export function lossBounds(imported: ImportedCluster): Fact[] {
         estimate([store], (...figures) => ['loss.store-bounds', store.id, ...figures]),
       ),
     ];
-  // Of all stores, the fullest stop the most.
+  // The loss of the fullest stores stops the most Regions.
   const fullest = [1, 2]
     .filter((count) => count <= living.length)
     .map((count): Fact => {
@@ -106,7 +112,7 @@ export function lossBounds(imported: ImportedCluster): Fact[] {
   return [...zones, ...fullest];
 }
 
-/** Null unless every replica on TiKV is a voter, and all Regions have equally many. */
+/** Returns the number of voters of every Region. Null unless all replicas on TiKV are voters, and all Regions have equally many. */
 function votersOfAll(imported: ImportedCluster): number | null {
   const sets = ruleSetsOf(imported).map((rules) => rules.filter(({ group }) => group !== 'tiflash'));
   const [voters = null, ...others] = unique(sets.map((rules) => sum(rules, ({ count }) => count)));

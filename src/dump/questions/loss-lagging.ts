@@ -6,7 +6,10 @@ import { awaitedOf, votersOf, waitsWithout } from '../voting.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
-/** Corrects the losses that leave a majority only with a replica that lags. The Region recovers, but its writes wait meanwhile. */
+/**
+ * Corrects the facts about losses that leave a majority only with a lagging replica. Such a Region recovers, but its writes wait until
+ * then.
+ */
 export function withLagging(
   losses: readonly Fact[],
   working: readonly Region[],
@@ -25,7 +28,7 @@ export function withLagging(
       ),
     );
     if (waiting.length === 0) return [loss];
-    // That two stores are too many is a note elsewhere too.
+    // The loss of two stores is only a note, as in the other facts about pairs.
     const state = loss.says[0] === 'all.any-pair' ? 'note' : 'risk';
     return [{ ...loss, state, more: [...loss.more, ['loss.waits', idsOf(waiting)]] }];
   });
@@ -34,7 +37,7 @@ export function withLagging(
     : [...corrected, fact('risk', ['loss.lagging', regions, stores], [], { regions, stores })];
 }
 
-/** The sets of stores whose loss a fact speaks of, as far as they concern this Region. */
+/** Returns the sets of stores whose loss a fact is about, as far as they concern this Region. */
 function outagesOf(
   { says: [id], stores }: Fact,
   region: Region,

@@ -8,9 +8,9 @@ import type { Fact, Maybe } from './fact.ts';
 import { boundsBy } from './loss-bounds.ts';
 import { hasMajority, votersOf } from '../voting.ts';
 
-/** Stores whose addresses differ only in the port die together. PD knows that only from labels. */
+/** Returns facts on the loss of a machine. Stores whose addresses differ only in the port fail together, but PD knows that only from labels. */
 export function machineLosses(working: readonly Region[], imported: ImportedCluster): Maybe<Fact> {
-  // People mask addresses: two stores at the same port tell that.
+  // Skip masked addresses. Two stores with the same host and port are one sign of masking.
   const shared = [...groupBy(imported.tikv, machineOf)].filter(
     ([machine, stores]) =>
       stores.length > 1 &&
@@ -66,7 +66,7 @@ function stoppedByMachine(
   return stopped;
 }
 
-/** Whether PD can tell these stores from those of other machines. False where it can, or the texts do not say. */
+/** Returns a warning if no location label tells PD that these stores share a machine. False if one does, or if the texts do not say. */
 function causeOf(own: readonly Store[], imported: ImportedCluster): Sentence | false {
   if (own.some(({ lacks }) => lacks?.labels) && !imported.isInvented) return false;
   const isListed = imported.hasRules || imported.config.has('location-labels');

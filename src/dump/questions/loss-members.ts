@@ -7,16 +7,16 @@ import type { Sentence } from '../words/index.ts';
 import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 
-/** PD is a Raft group too. Without its majority there are no timestamps, whatever the Regions do. */
+/** Reports on PD's members. PD is a Raft group too: without its majority there are no timestamps, whatever the state of the Regions. */
 
 const isLiving = ({ state }: Server): boolean => state === 'Up';
-/** Its address does not tell its machine. */
+/** True if a PD member is a Kubernetes pod, whose address does not identify its machine. */
 const isPod = ({ address }: Server): boolean => /-pd-\d+(?:$|\.)/.test(address);
 const addressesOf = (servers: readonly Server[]): string => servers.map(({ address }) => address).join(', ');
 const survives = (all: readonly Server[], dying: readonly Server[]): boolean =>
   2 * all.filter((member) => isLiving(member) && !dying.includes(member)).length > all.length;
 
-/** By its own label, or by a store on its machine; '' where neither tells. */
+/** Returns a PD member's zone, from its own label or from a store on its machine; '' if neither gives one. */
 export function zoneOfMember(member: Server, imported: ImportedCluster): string {
   const own = member.labels.get(imported.zoneLabel ?? '');
   if (own !== undefined) return imported.zoneNames.get(own.toLowerCase()) ?? own;
@@ -25,7 +25,7 @@ export function zoneOfMember(member: Server, imported: ImportedCluster): string 
   return others.every((other) => other === zone) ? zone : '';
 }
 
-/** PD's health now. */
+/** Returns the fact on the current health of PD's members. */
 export function members({ members: all }: ImportedCluster): Maybe<Fact> {
   const dead = all.filter((member) => !isLiving(member));
   if (dead.length === 0)
@@ -34,7 +34,7 @@ export function members({ members: all }: ImportedCluster): Maybe<Fact> {
   return [survives(all, []) ? fact('risk', says) : fact('broken', says, [['pd.lost'], ['pd.needed']])];
 }
 
-/** Adds what the loss of a zone or a machine does to PD. A zone that takes PD's majority with it is not fine. */
+/** Adds to the loss facts what the loss of a zone or a machine does to PD. A zone whose loss costs PD its majority is a risk. */
 export function withMembers(facts: readonly Fact[], imported: ImportedCluster): Maybe<Fact> {
   const all = imported.members;
   if (all.length === 0 || !survives(all, [])) return facts;

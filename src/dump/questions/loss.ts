@@ -13,7 +13,7 @@ import { hasMajority, silentOf, vitalOf, votersOf } from '../voting.ts';
 
 const PAIRS_MAX = 100;
 
-/** What stops and what moves when stores die, by each Region's own voters. */
+/** Returns facts on which Regions stop and which leaders move when stores fail, from each Region's own voters. */
 export function loss(imported: ImportedCluster, isTroubleOnly = false): Maybe<Fact> {
   const working = imported.regions.filter((region) => hasMajority(region, imported));
   const isWhole = imported.whole.has('region');
@@ -27,7 +27,7 @@ export function loss(imported: ImportedCluster, isTroubleOnly = false): Maybe<Fa
     ([zone, members]) => zone !== '' && zoneLoss(zone, idsOf(members), working, imported),
   );
   const machines = holding(machineLosses(working, imported));
-  // That one store may die is no comfort where a machine takes two with it.
+  // Do not report that any one store may fail if the loss of a machine with several stores is a risk.
   const anyStore = machines.every(({ state }) => state === 'fine') && fact('fine', ['all.any-store']);
   const few = imported.regions.length <= FEW ? working : [];
   const facts = isWhole
@@ -81,7 +81,10 @@ function zoneLoss(
   );
 }
 
-/** One pass over the Regions: a pair stops what either store stops alone, corrected for the Regions that are on both. */
+/**
+ * Finds the pairs of stores whose loss stops the most Regions, in one pass over the Regions. A pair stops what either store stops alone,
+ * corrected for the Regions that are on both.
+ */
 function pairLoss(working: readonly Region[], imported: ImportedCluster): Fact | false {
   const alone = new Map<number, number>(imported.tikv.map(({ id }) => [id, 0]));
   const both = new Map<string, number>();

@@ -11,7 +11,10 @@ import { KEYS_PER_MIB } from '../settings.ts';
 import type { Settings } from '../settings.ts';
 import { silentOf } from '../voting.ts';
 
-/** The simulated PD has the same names, but for the last three: it always knows the neighbours and the rules. */
+/**
+ * Why PD does not merge a Region. The simulated PD uses the same names, except the last three, since it always knows the neighbours and the
+ * rules.
+ */
 type Reason =
   | 'no-leader'
   | 'too-large'
@@ -31,7 +34,7 @@ type Reason =
 
 export interface Verdict {
   readonly region: Region;
-  /** Null: PD may merge it into `target`. */
+  /** Why PD does not merge the Region; null if it may merge it into `target`. */
   readonly why: Reason | null;
   readonly ofNeighbour?: true;
   readonly target?: number;
@@ -40,7 +43,10 @@ export interface Verdict {
 const TARGET_MAX_MIB = 500;
 const TARGET_MAX_REGIONS = 4;
 
-/** For each Region the first reason of PD's merge checker that a dump can know (pd: pkg/schedule/checker/merge_checker.go). */
+/**
+ * Returns for each Region the first reason of PD's merge checker not to merge it, as far as the pasted texts show (pd:
+ * pkg/schedule/checker/merge_checker.go).
+ */
 export function mergeVerdicts(imported: ImportedCluster): Verdict[] {
   const { regions, settings } = imported;
   const hot = new Set(imported.heat.flatMap((each) => idsOf(each.regions ?? [])));
@@ -91,7 +97,7 @@ function whyUnfit(
   return fit === null || doubtOf(imported) !== false ? 'rules' : 'replicas';
 }
 
-/** What the keys of a Region tell when its neighbours were not pasted. */
+/** Infers from a Region's keys why it is not merged, for when its neighbours were not pasted. */
 function whyByKeys(start: string, end: string, { whole, settings }: ImportedCluster): Reason {
   const isTable = tableKey(decoded(start))?.rest === '' && tableOf(start) !== tableOf(end);
   return isTable && !(whole.has('config') && settings.crossTableMerge) ? 'whole-table' : 'unknown';
@@ -107,7 +113,7 @@ function whyApart(region: Region, neighbour: Region, imported: ImportedCluster):
     : null;
 }
 
-/** TiDB gives the rows of each table on TiFlash a rule of their own. */
+/** True if a placement rule begins or ends between two adjacent Regions. TiDB gives the rows of each table on TiFlash their own rule. */
 function isRuleBetween(a: Region, b: Region, imported: ImportedCluster): boolean {
   const [left, right] = a.end === b.start && a.end !== '' ? [a, b] : [b, a];
   if (ruleBoundsIn(imported.ruleList, { startKey: left.start ?? '', endKey: right.end ?? '' }).length > 0)

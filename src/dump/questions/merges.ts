@@ -11,13 +11,13 @@ import { isSmall, mergeVerdicts } from './merge-checker.ts';
 /** PD reports 1 MiB for an empty Region, and 0 for one that it has not heard from. */
 const isEmpty = ({ mib }: Region): boolean => mib === 1;
 
-/** The setting whose 0 stops all merges; null when there is none. */
+/** Returns the name of the setting that is 0 and so disables all merges; null if there is none. */
 function switchedOffBy({ mergeLimit, mergeMib }: ImportedCluster['settings']): string | null {
   if (mergeLimit === 0) return 'merge-schedule-limit';
   return mergeMib === 0 ? 'max-merge-region-size' : null;
 }
 
-/** Why small Regions are still there. */
+/** Returns facts on why small Regions have not been merged. */
 export function merges(imported: ImportedCluster, isTroubleOnly = false): Maybe<Fact> {
   const { settings, whole } = imported;
   const off = switchedOffBy(settings);

@@ -10,12 +10,12 @@ import type { Region, Store } from '../read/reading.ts';
 import { costOf, limitedMs } from '../store-limit.ts';
 import { isFull, isTarget } from '../room.ts';
 
-/** Where the replicas of a store that is leaving can go, and how fast. */
+/** Works out where the replicas of an Offline store can go, and how fast. */
 
 export interface Move {
-  /** The stores among which PD chooses; none: the replica stays. */
+  /** The stores among which PD chooses the replica's target; empty if the replica cannot move. */
   readonly targets: readonly number[];
-  /** In replicas, as store limits count them. */
+  /** The cost of the move against a store limit, in replicas. */
   readonly cost: number;
 }
 
@@ -26,7 +26,10 @@ const withRoom = (imported: ImportedCluster) =>
     .filter((store) => !isFull(store, imported))
     .map(({ id }) => labelled(id, imported));
 
-/** Leaves out the Regions whose rules are not known, and those that have the replacement already. */
+/**
+ * Returns the moves of the replicas on store `from`. Leaves out Regions whose rules are unknown, and Regions that already have the
+ * replacement.
+ */
 export function movesOf(
   from: number,
   held: readonly Region[],
@@ -51,14 +54,17 @@ export function movesOf(
   });
 }
 
-/** The sets of rules under which the store can hold a replica. Without rules, a TiFlash store holds at least one learner. */
+/**
+ * Returns the sets of rules under which a store can hold a replica. If no rules were pasted, a TiFlash store is assumed to serve a rule for
+ * one learner.
+ */
 function ruleSetsFor(store: Store, imported: ImportedCluster): (readonly PlacementRule[])[] {
   const own = labelled(store.id, imported);
   const sets = isTiflash(store) && !imported.hasRules ? [[tiflashRule(1)]] : ruleSetsOf(imported);
   return sets.filter((rules) => rules.some(({ constraints }) => meetsConstraints(own, constraints)));
 }
 
-/** A rule that the store serves and that the other stores cannot meet, with the number of replicas that they can take. */
+/** Returns a placement rule that this store serves and that the other stores cannot satisfy, with the number of replicas that they can take. */
 export function ruleThatNeeds(
   store: Store,
   imported: ImportedCluster,
@@ -76,7 +82,10 @@ export function ruleThatNeeds(
   return undefined;
 }
 
-/** Without the Regions: every store that may take one of its replicas. With as many zones as replicas, they stay in their zone. */
+/**
+ * Returns every store that may take one of this store's replicas, for when the Regions were not pasted. With as many zones as replicas, a
+ * replica stays in its zone.
+ */
 export function likelyTargets(store: Store, imported: ImportedCluster): number[] {
   const own = labelled(store.id, imported);
   const rules = ruleSetsFor(store, imported)
@@ -96,7 +105,10 @@ export function likelyTargets(store: Store, imported: ImportedCluster): number[]
   );
 }
 
-/** Some stores must take all replicas that can go nowhere else: the slowest such set decides. */
+/**
+ * Returns the minimum time for the moves under the targets' store limits. Each set of stores must take all replicas that can go nowhere
+ * else, and the slowest set decides.
+ */
 export function leastTime(moves: readonly Move[], imported: ImportedCluster) {
   const groups = [...groupBy(moves, ({ targets }) => targets.join()).values()].map((group) => ({
     targets: group[0].targets,

@@ -15,7 +15,7 @@ import { hasMajority, isServing } from '../voting.ts';
 import { settingAgainst } from '../settings.ts';
 import { isTarget } from '../room.ts';
 
-/** Why a store is still Offline: PD buries it only when its last replica has left. */
+/** Returns a fact on why each Offline store is still Offline. PD makes a store a tombstone only when its last replica has left. */
 export function offline(imported: ImportedCluster): Fact[] {
   return [...imported.stores.values()]
     .filter(({ state }) => state === 'Offline')
@@ -23,20 +23,20 @@ export function offline(imported: ImportedCluster): Fact[] {
     .map((departure) => blockage(departure, imported) ?? progress(departure, imported));
 }
 
-/** What is known about the replicas that a store has left. */
+/** What is known about the replicas that remain on an Offline store. */
 interface Departure {
   readonly store: Store;
-  /** The pasted Regions that have a replica on it. */
+  /** The pasted Regions that have a replica on the Offline store. */
   readonly held: readonly Region[];
   readonly replicas: number;
-  /** The stores and the rules tell where a replica can go. Otherwise `moves` is empty. */
+  /** True if the pasted stores and rules determine where a replica can go. Otherwise `moves` is empty. */
   readonly knowsTargets: boolean;
   readonly moves: ReturnType<typeof movesOf>;
   /** Regions whose replica no store can take. */
   readonly stuck: readonly number[];
-  /** Without rules, a learner that has just been added looks like one more that TiDB has asked for. */
+  /** True for a TiFlash store if no rules were pasted: a learner that was just added then looks like one more that TiDB has asked for. */
   readonly isGuessed: boolean;
-  /** What the texts leave open about the rules. */
+  /** A warning about placement rules that the texts leave unknown; false if there is none. */
   readonly open: Sentence | false;
   readonly about: Pick<Fact, 'stores' | 'regions' | 'symptom'>;
 }
@@ -61,7 +61,7 @@ function departureOf(store: Store, imported: ImportedCluster): Departure {
   };
 }
 
-/** What keeps the store from ever becoming empty; null when nothing is known to. */
+/** Returns a fact on what keeps an Offline store from ever becoming empty; null if no obstacle is known. */
 function blockage(departure: Departure, imported: ImportedCluster): Fact | null {
   const { store, held, replicas, knowsTargets, moves, stuck, isGuessed, about } = departure;
   const { id } = store;
@@ -92,7 +92,7 @@ function blockage(departure: Departure, imported: ImportedCluster): Fact | null 
   return fact('broken', says, [], about);
 }
 
-/** What is left to move, and how long that takes. */
+/** Returns a fact on what is left to move off an Offline store, and how long that takes. */
 function progress(
   { store, held, replicas, knowsTargets, moves, open, about }: Departure,
   imported: ImportedCluster,
@@ -128,7 +128,7 @@ function progress(
   );
 }
 
-/** The first replica that can move, and where to: within its zone if possible. */
+/** Describes the first replica that can move, and a target for it, in the same zone if possible. */
 function exampleMove(from: number, moves: Departure['moves'], imported: ImportedCluster): Sentence | false {
   const first = moves.find(({ targets }) => targets.length > 0);
   if (first === undefined) return false;
@@ -136,7 +136,7 @@ function exampleMove(from: number, moves: Departure['moves'], imported: Imported
   return ['offline.target', first.region, near ?? first.targets[0] ?? 0];
 }
 
-/** What the list of stores alone shows. */
+/** Returns why a store cannot be emptied, as far as the list of stores alone shows; false if it shows no reason. */
 function obstacleOf(store: Store, imported: ImportedCluster): Sentence | false {
   const { id } = store;
   const needed = ruleThatNeeds(store, imported);
@@ -147,12 +147,15 @@ function obstacleOf(store: Store, imported: ImportedCluster): Sentence | false {
     return ['offline.rule', id, ruleName(rule), rule.count, room];
   const up = imported.tikv.filter((each) => isTarget(each, imported)).length;
   if (up < rule.count) return ['offline.few-stores', id, up, rule.count];
-  // Its Regions say it more exactly.
+  // If the store's Regions were pasted, they give a more exact reason.
   const isListed = imported.regions.some((region) => replicasOf(region).includes(id));
   return !isListed && ['offline.isolation', id, rule.isolationLevel ?? ''];
 }
 
-/** The targets' limits decide, unless the store's own was set again after `store delete` had lifted it (pd: server/cluster/cluster.go). */
+/**
+ * Describes the minimum time to empty a store. The targets' limits decide, unless the store's own limit was set again after `store delete`
+ * had lifted it (pd: server/cluster/cluster.go).
+ */
 function timeLeft(
   { id }: Store,
   moves: readonly Move[],

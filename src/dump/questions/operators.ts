@@ -7,7 +7,7 @@ import type { Fact, Maybe } from './fact.ts';
 
 const STATE = { timeout: 'broken', 'given-up': 'note', running: 'note', finished: 'fine' } as const;
 
-/** PD's operators, grouped by what they do and the step that they have reached. */
+/** Returns facts on PD's operators, grouped by what they do and the step that they have reached. */
 export function operators(imported: ImportedCluster): Maybe<Fact> {
   const all = withMergesPaired(lastAttempts(imported.operators));
   const isMerging = (each: Operator): boolean =>
@@ -21,7 +21,7 @@ export function operators(imported: ImportedCluster): Maybe<Fact> {
     all.filter((each) => !isMerging(each)),
     (each) => `${each.name} ${each.end} ${isRedone(each)} ${stepOf(each)}`,
   );
-  // A merge is two operators; that of the target only waits.
+  // A merge consists of two operators, and the target's only waits, so keep the one with more steps.
   const merges = bestOfEach(
     all.filter(isMerging),
     (each) => stepOf(each, -1),
@@ -42,7 +42,7 @@ export function operators(imported: ImportedCluster): Maybe<Fact> {
   ];
 }
 
-/** A log tells of an operator when it begins and again when it ends, so the newest line counts. */
+/** Returns the newest line of each operator, since a log reports an operator when it begins and again when it ends. */
 function lastAttempts(lines: readonly Operator[]): Operator[] {
   const newest = (some: readonly Operator[]) =>
     bestOfEach(some, ({ region, steps }) => `${region} ${steps.join()}`, timeOf);
@@ -53,7 +53,7 @@ function lastAttempts(lines: readonly Operator[]): Operator[] {
   return unique([...newest(lines), ...timeouts]);
 }
 
-/** Without times, an ending is taken to follow a start. */
+/** The sort key of an operator's line. Without times, an operator's end is assumed to follow its start. */
 const timeOf = ({ end, atMs }: Operator): number => atMs ?? Number(end !== 'running');
 
 const isMerge = (operator: Operator): boolean => stepOf(operator, -1).startsWith('merge region');
@@ -63,7 +63,10 @@ function mergedRegions(operator: Operator): { source: number; target: number } {
   return { source, target };
 }
 
-/** Only the target's operator can finish, so PD cancels the source's in every successful merge (pd: pkg/schedule/operator/step.go, MergeRegion.IsFinish). */
+/**
+ * True if a cancelled operator may belong to a successful merge. Only the target's operator can finish, so PD cancels the source's in every
+ * successful merge (pd: pkg/schedule/operator/step.go, MergeRegion.IsFinish).
+ */
 function mayHaveMerged(operator: Operator): boolean {
   const { end, region, step, steps, cancelReason } = operator;
   return (
@@ -74,7 +77,7 @@ function mayHaveMerged(operator: Operator): boolean {
   );
 }
 
-/** Of the operators of each merge, keeps those that tell how it stands. */
+/** Of the operators of each merge, keeps only those that show the merge's current state. */
 function withMergesPaired(all: readonly Operator[]): Operator[] {
   const merges = [...groupBy(all.filter(isMerge), (each) => stepOf(each, -1)).values()].flatMap((group) => {
     const ended = group.filter(({ end }) => end !== 'running');
@@ -90,7 +93,7 @@ function withMergesPaired(all: readonly Operator[]): Operator[] {
   return [...all.filter((each) => !isMerge(each)), ...merges];
 }
 
-/** Without the ids of peers, which no two operators share. */
+/** Returns the text of an operator's step without its peer ids, which differ between any two operators. */
 function stepOf({ steps, step }: Operator, index = step): string {
   return (steps.at(index) ?? steps.at(-1) ?? '').replaceAll(/peer \d+/g, 'peer');
 }

@@ -15,7 +15,7 @@ import { hasMajority } from '../voting.ts';
 
 const LISTED_MAX = 6;
 
-/** What the rules ask for, and whether the stores and Regions meet it. */
+/** Returns facts on what the placement rules ask for, and on whether the stores and Regions satisfy them. */
 export function placement(imported: ImportedCluster): Maybe<Fact> {
   const doubt = doubtOf(imported);
   const isRead = imported.kinds.has('rules');
@@ -30,7 +30,10 @@ export function placement(imported: ImportedCluster): Maybe<Fact> {
   ];
 }
 
-/** TiDB makes the same rule for each table, so rules that differ only in their range are said once. */
+/**
+ * Summarizes the pasted placement rules. TiDB creates the same rule for each table, so rules that differ only in their range are listed
+ * once.
+ */
 function asked({ ruleList, rules, hasRules, readings }: ImportedCluster): Fact {
   const pasted = new Set(readings.flatMap(({ placement: { rules: own } }) => own));
   const inForce = unique(ruleList.flatMap((range) => range.rules)).filter((rule) => pasted.has(rule));
@@ -55,7 +58,7 @@ function describe(rule: PlacementRule, others: number): Sentence {
   return ['rules.asks', ruleName(rule), others, count, role, where, isolationLevel, isEverywhere];
 }
 
-/** Rules for which there are too few stores, even if every store that is not leaving answers. */
+/** Returns facts on rules for which there are too few stores, even if every store that is not leaving is alive. */
 function unmet(imported: ImportedCluster): Fact[] {
   const stores = [...imported.stores.values()]
     .filter(({ state }) => state !== 'Offline' && state !== 'Tombstone')
@@ -68,7 +71,7 @@ function unmet(imported: ImportedCluster): Fact[] {
   });
 }
 
-/** Missing voters are among the facts of health. */
+/** Returns facts on Regions that do not fit their placement rules. Missing voters are reported with the health facts. */
 function misfits(imported: ImportedCluster): Maybe<Fact> {
   const fitOf = fitter(imported);
   const fits = imported.regions.flatMap((region) => {
@@ -77,7 +80,7 @@ function misfits(imported: ImportedCluster): Maybe<Fact> {
       region.leader !== 0 &&
       !region.lacks?.leader &&
       hasMajority(region, imported);
-    // Without rules, only a replica too many is worth a word.
+    // If no rules were pasted, only a surplus replica is worth reporting.
     const matters = imported.hasRules || replicasOf(region).length > imported.settings.maxReplicas;
     const fit = isSettled && matters ? fitOf(region) : null;
     return fit === null
@@ -120,7 +123,7 @@ function policies(imported: ImportedCluster): Maybe<Fact> {
   });
 }
 
-/** Only where nothing else uses them: with stores, they go into the time of a move. */
+/** Reports the pasted store limits, but only if no stores were pasted. With stores, the limits go into the time of a move instead. */
 function limits({ readings, stores }: ImportedCluster): Fact | false {
   const rates = readings
     .flatMap(({ placement: own }) => [...own.limits.values()])

@@ -6,11 +6,11 @@ import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
-/** TiKV's cdc.incremental-scan-concurrency and -speed-limit. */
+/** TiKV's default cdc.incremental-scan-concurrency. `MIB_PER_S` is the default cdc.incremental-scan-speed-limit. */
 const SCANS = 6;
 const MIB_PER_S = 128;
 
-/** How long checkpoints stand after a store has restarted: each Region that it leads is scanned again. */
+/** Returns facts on how long checkpoints stall after a store restarts, since each Region that the store leads is scanned again. */
 export function restart(imported: ImportedCluster): Maybe<Fact> {
   const scans = [...linesByRegion('scanned', imported)].flatMap(([id, { fields }]) => {
     const ms = durationMs(fields['takes']);

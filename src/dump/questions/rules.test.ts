@@ -5,7 +5,7 @@ import type { RegionSketch, StoreSketch } from '../compose.ts';
 import { simulationOf } from '../document/index.ts';
 import { answerTo, importedFrom } from '../testing.ts';
 
-/** Stores 1, 2, 3 … as `zone`, `zone:Offline` or `zone+tiflash`. */
+/** Parses stores 1, 2, 3 … from words of the form `zone`, `zone:Offline` or `zone+tiflash`. */
 const storesIn = (places: string, status: (id: number) => object = () => ({})): StoreSketch[] =>
   places.split(' ').map((place, i) => {
     const [where = '', state = 'Up'] = place.split(':');

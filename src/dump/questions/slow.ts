@@ -5,12 +5,12 @@ import { durationMs } from '../time.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
-/** From this score on, PD counts a store as slow. */
+/** The slow score from which PD considers a store slow. */
 export const SLOW_SCORE = 80;
-/** No healthy store needs so long for one log entry. */
+/** A store that needs longer than this per log entry is considered stalled: no healthy store does. */
 const STALLED_MS = 10;
 
-/** Stores that say of themselves that they are slow: by their score, or in their log. */
+/** Returns facts on stores that report being slow, by their slow score or in their log. */
 export function slow(imported: ImportedCluster): Fact[] {
   const polls = linesOf('slow-poll', imported).flatMap(({ message, fields, atMs }) => {
     const found = /store (\d+)\].* (\d+) entries/.exec(message);

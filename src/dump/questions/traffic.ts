@@ -7,12 +7,12 @@ import { fact } from './fact.ts';
 import type { Fact, Maybe } from './fact.ts';
 import { lacksManyLeaders } from '../unreported.ts';
 
-/** The price that runs are billed at. */
+/** The price of cross-zone traffic that simulated runs use, in US dollars per GB. */
 export const USD_PER_GB = DEFAULT_CONFIG.replication.centsPerGb / 100;
 const MINUTES_A_MONTH = 30 * 24 * 60;
 const SENDERS_MAX = 5;
 
-/** A leader sends what is written to each replica outside of its zone. */
+/** Returns facts on cross-zone traffic and its cost. A leader sends each write to every replica outside its zone. */
 export function traffic(imported: ImportedCluster, usdPerGb: number): Maybe<Fact> {
   const noWrites = fact('unknown', ['traffic.no-writes']);
   if (!imported.whole.has('region') || !imported.whole.has('store') || imported.zones.size < 2) {

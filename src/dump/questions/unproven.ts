@@ -4,11 +4,11 @@ import type { Sentence } from '../words/index.ts';
 import type { Fact } from './fact.ts';
 import { unmatchedTrouble } from './instances.ts';
 
-/** What was not read is not fine: a verdict that rests on it becomes `unknown`, and says on what. */
+/** Turns a `fine` fact into an `unknown` one if it depends on data that was not read, and names that data. */
 
 const OF_REPLICAS = /^(?:id|region_id|store_id|is_learner|status|(?:down|pending)_peers|max-replicas)$/;
 
-/** By topic: the fields whose cells can change a verdict. */
+/** For each topic, matches the fields whose values can change a verdict. */
 const RESTS_ON: Readonly<Record<string, RegExp>> = {
   broken: /^(?:capacity|available|low-space-ratio)$/,
   loss: new RegExp(`${OF_REPLICAS.source}|^(?:labels?|region_count)$`),
@@ -18,10 +18,10 @@ const RESTS_ON: Readonly<Record<string, RegExp>> = {
   merges: /^(?:approximate_\w+|size|\w+_key)$|merge/,
 };
 
-/** Verdicts on something else than stores and Regions. */
+/** Matches the ids of verdicts that do not depend on the states of stores or on unread fields. */
 const STANDS_ALONE = /^(?:pd\.|region\.check$|all\.healthy$|leaders\.schedulers$|policy\.)/;
 
-/** The stores that count as living although no text says so. Regions with their own health speak for stores that are not listed. */
+/** Returns the stores that count as alive although no text says so. An unlisted store is left out if its Regions report their own health. */
 function unknownStores({ tikv, stores, regions, whole, isInvented }: ImportedCluster): number[] {
   if (isInvented) return [];
   const unlisted = whole.has('store')
@@ -30,7 +30,7 @@ function unknownStores({ tikv, stores, regions, whole, isInvented }: ImportedClu
   return ascending([...idsOf(tikv.filter(({ lacks }) => lacks?.state)), ...unlisted]);
 }
 
-/** The facts of one topic, none of them `fine` without proof. */
+/** Returns the facts of one topic, with each `fine` fact that the texts do not prove changed to `unknown`. */
 export function proven(facts: Fact[], topic: string, imported: ImportedCluster): Fact[] {
   const fields = RESTS_ON[topic];
   if (fields === undefined || facts.every(({ state }) => state !== 'fine')) return facts;

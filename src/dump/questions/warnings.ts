@@ -4,7 +4,10 @@ import type { Warning } from '../read/warnings.ts';
 import { fact } from './fact.ts';
 import type { Fact } from './fact.ts';
 
-/** What else the logs complain of: errors first, then the commonest. These are counts, and no verdict on the cluster. */
+/**
+ * Returns facts on the logs' other warnings and errors: errors first, then the most frequent. These are counts, and no verdict on the
+ * cluster.
+ */
 export function warnings({ readings }: ImportedCluster): Fact[] {
   // The same log may have been pasted twice.
   const all = bestOfEach(

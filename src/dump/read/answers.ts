@@ -10,17 +10,17 @@ import type { Reading } from './reading.ts';
 import { readRegion } from './regions.ts';
 import { readStores } from './stores.ts';
 
-/** Where a JSON value stood. */
+/** The context in which a JSON value was pasted. */
 export interface Source {
   readonly into: Reading;
-  /** The command above it; '' when none was copied. */
+  /** The command line above the JSON value; '' if none was pasted. */
   readonly command: string;
-  /** Regions that were taken out of it while it was read. */
+  /** How many Regions were streamed out of the JSON value while it was parsed. */
   readonly regions: number;
   readonly isWhole: (value: Json | undefined) => boolean;
 }
 
-/** What grep may leave of `config show`. */
+/** Matches the names of settings that identify a grep excerpt of `config show`. */
 const SETTING =
   /^(?:max-replicas|location-labels|isolation-level|max-store-down-time|max-merge-region-\w+|[a-z-]+-schedule-limit)$/;
 
@@ -29,7 +29,7 @@ const CHECKPOINT_FIELDS = ['tso', 'checkpoint_tso', 'checkpoint_ts', 'checkpoint
 const HEAT_FORMS = formsOf({ id: 'region_id', number: 'store_bytes total_flow_bytes flow_bytes' });
 const SAFE_POINT_FORMS = formsOf({ count: 'expired_at' });
 
-/** Recognises a JSON value by what is in it, and reads it. */
+/** Recognises a pasted JSON value by its fields, and adds its contents to the reading. */
 export function readAnswer(value: Json | undefined, source: Source): void {
   if (readPlacement(value, source)) return;
   if (Array.isArray(value)) return readList(value, source);
@@ -53,7 +53,7 @@ export function readAnswer(value: Json | undefined, source: Source): void {
 }
 
 function isChangefeed(fields: Fields): boolean {
-  // `changefeed query -s`, up to release 6.1.
+  // The short form is the output of `changefeed query -s`, up to release 6.1.
   const isShort = 'tso' in fields && 'checkpoint' in fields;
   return isShort || ['summary', 'checkpoint_tso', 'checkpoint_ts', 'info'].some((name) => name in fields);
 }
@@ -64,7 +64,7 @@ function isConfig(fields: Fields): boolean {
   );
 }
 
-/** The configuration of evict-leader or grant-leader. Only the command tells which. */
+/** Reads the configuration of evict-leader or grant-leader. Only the command shows which of the two it is. */
 function readLeaderScheduler(fields: Fields, { into, command }: Source): void {
   const stores = command.includes('grant-leader') ? into.granted : into.evicted;
   for (const store of Object.keys(fieldsOf(fields['store-id-ranges']))) stores.push(numberOf(store) ?? 0);
@@ -115,7 +115,7 @@ function readStoreList(fields: Fields, { into, command, isWhole }: Source): void
   const stores = readStores(elements, into);
   const count = numberOf(fields['count']) ?? elements.length;
   if (count > stores.length) complain(into, ['read.some-stores', into.name, stores.length, count]);
-  // Without its command, a list in which no store is Up is likelier the answer to `store check`.
+  // If no command was pasted, a list in which no store is Up is more likely the output of `store check` than all stores.
   const chosen =
     command === '' ? stores.every(({ state }) => state !== 'Up') : /\b(?:check|state|jq)\b/.test(command);
   if (isWhole(fields['stores']) && count <= stores.length && count > 0 && !chosen) into.whole.add('store');
@@ -149,7 +149,7 @@ function readSafePoints(fields: Fields, { into, isWhole }: Source): void {
   }
 }
 
-/** An element of `changefeed list`, or `changefeed query` before and after v6.2. */
+/** Reads an element of `changefeed list`, or the output of `changefeed query` before or after v6.2. */
 function readChangefeed(fields: Fields, { into, command }: Source): void {
   const all = {
     ...fields,
@@ -160,7 +160,7 @@ function readChangefeed(fields: Fields, { into, command }: Source): void {
   const timeIn = (...names: string[]): number | null => {
     const name = names.find((each) => (all[each] ?? null) !== null) ?? '';
     const tso = textOf(all[name]);
-    // A changefeed that has not begun has 0.
+    // A timestamp of 0 is valid: the changefeed has not started.
     if (tsoMs(tso) === null && !/^0?$/.test(tso)) misreadCell(into, null, name, 'timestamp', all[name]);
     return tsoMs(tso);
   };
@@ -186,14 +186,14 @@ function readChangefeed(fields: Fields, { into, command }: Source): void {
     });
 }
 
-/** Some codes only wrap another error. The cause is then the innermost code in the message. */
+/** Returns the code of a changefeed's error. If that code only wraps another error, returns the innermost code in the message. */
 function errorCode(error: Fields): string {
   const code = textOf(error['code']);
   if (!/^$|(?:Unknown|ReachMaxTry|Unretryable)$/.test(code)) return code;
   return [...textOf(error['message']).matchAll(/\[((?:\w+:)+Err\w+)\]/g)].at(-1)?.[1] ?? code;
 }
 
-/** `hot store`. */
+/** Reads the output of `hot store`. */
 function readStoreRates(fields: Fields, { into, isWhole }: Source): void {
   into.kinds.add('hot');
   for (const of of ['write', 'read'] as const) {
@@ -205,7 +205,7 @@ function readStoreRates(fields: Fields, { into, isWhole }: Source): void {
   }
 }
 
-/** `hot read` and `hot write`, or some stores out of them. */
+/** Reads the output of `hot read` or `hot write`, or an excerpt of it with some stores. */
 function readHeat(fields: Fields, { into, command, isWhole }: Source): void {
   const stores = [fields['as_leader'], fields['as_peer'], fields]
     .map((each) => Object.entries(fieldsOf(each)))

@@ -6,36 +6,42 @@ import type { DecimalMark } from './numerals.ts';
 import { misreadCell, STORE_STATES } from './reading.ts';
 import type { Form, Place, Reading } from './reading.ts';
 
-/** The cells of tables and the fields of JSON pass here before they are used, so that none is misread or dropped in silence. */
+/** Validates and converts table cells and JSON fields before they are used, so that none is misread or dropped silently. */
 
 export type Forms = ReadonlyMap<string, Form>;
 
-/** From the names of the fields of each form, with blanks between them. */
+/** Builds the map from each field's name to its format, given a space-separated list of names for each format. */
 export const formsOf = (names: Partial<Record<Form, string>>): Forms =>
   new Map(
     Object.entries(names).flatMap(([form, list]) => list.split(' ').map((name) => [name, form as Form])),
   );
 
-/** With redact-info-log, PD prints a question mark. People mask and shorten keys too. */
+/** Matches a key that was masked or shortened: by people, or by PD, which prints a question mark with redact-info-log. */
 export const MASKED_KEY = /^\?$|xxx|yyy|\*|\.{3}|…/i;
-/** `446.8GiB`, `537 GB`, or a number of bytes. */
+/** Matches a size such as `446.8GiB`, `537 GB`, or a number of bytes. */
 const SIZE = /^(.*\d) *(?:([KMGTPE])(I)?)?(B)?$/i;
 const NUMERIC: readonly Form[] = ['id', 'count', 'number', 'size'];
-/** An empty cell of another form says only that there is no such figure. */
+/** The formats for which an empty cell is an error. In other formats, an empty cell only means that there is no value. */
 const NEEDED: readonly Form[] = ['id', 'flag', 'state', 'peer-state'];
 const STATE = new RegExp(`^(?:${STORE_STATES.join('|')})$`, 'i');
 
-/** What the cells that can be read in one way only say about `1.234` and `1,234`. Null: they disagree. Undefined: there are none. */
+/**
+ * The decimal marks that a table's unambiguous cells use, which decide how to read `1.234` and `1,234`. A mark is null if those cells
+ * disagree, and undefined if there are none.
+ */
 interface Notation {
   readonly numbers: DecimalMark | null | undefined;
-  /** A spreadsheet takes a size with its unit for text, and leaves its decimal point alone. */
+  /**
+   * The decimal mark of sizes with a unit. It may differ from that of numbers, because a spreadsheet treats such a size as text and leaves
+   * it alone.
+   */
   readonly sizes: DecimalMark | null | undefined;
   readonly hasSemicolons: boolean;
 }
 
 /**
- * Rewrites the fields that `forms` names: numbers and sizes become numbers, flags booleans and labels lists. One that cannot
- * be read is named, and becomes undefined.
+ * Converts in place the fields that `forms` names: numbers and sizes become numbers, flags booleans, and labels lists. A field that cannot
+ * be parsed is reported, and becomes undefined.
  */
 export function readCells(
   rows: readonly Fields[],
@@ -60,11 +66,11 @@ export function readCells(
       if (expected !== undefined) misreadCell(into, placeOf(row, i), name, expected, given);
       if (value !== given) changes.push([row, name, value]);
     }
-  // Only now, because the notation is told from all cells as they were written.
+  // Apply the changes last, because the notation is inferred from all cells as they were written.
   for (const [row, name, value] of changes) row[name] = value;
 }
 
-/** It has both where a figure is rounded. */
+/** A cell's parsed value, or the format that was expected instead. A rounded number has both. */
 interface Outcome {
   readonly value?: Json;
   readonly expected?: Form;
@@ -79,7 +85,7 @@ function fits(value: number, form: Form): boolean {
   return value >= 0 && (form === 'count' ? Number.isInteger(value) : Number.isFinite(value));
 }
 
-/** The digits of a cell, and the bytes of its unit; null without a unit. */
+/** Splits a cell into its digits and the bytes of its unit. `unit` is null if the cell has none. */
 function partsOf(text: string, form: Form): { digits: string; unit: number | null } {
   const [, digits = text, prefix, binary, bytes] = (form === 'size' ? SIZE.exec(text) : null) ?? [];
   if (prefix === undefined) return { digits, unit: bytes === undefined ? null : 1 };
@@ -105,13 +111,13 @@ function figureOf(given: Json, form: Form, notation: () => Notation): Outcome {
   return form === 'id' ? { expected: 'all-digits' } : { value, expected: 'all-digits' };
 }
 
-/** The decimal mark of `1.234` or `1,234`; null where nothing tells it. */
+/** Returns the decimal mark with which to read an ambiguous number such as `1.234` or `1,234`; null if nothing decides it. */
 function markFor(digits: string, form: Form, hasUnit: boolean, notation: Notation): DecimalMark | null {
   const { numbers, sizes, hasSemicolons } = notation;
   const hasDot = digits.includes('.');
   if (hasUnit) {
     if (sizes !== undefined) return sizes;
-    // PD itself prints `3.438TiB`.
+    // A dot before a unit is a decimal point, as in PD's own `3.438TiB`.
     if (hasDot) return '.';
     return numbers === ',' || (numbers === undefined && hasSemicolons) ? ',' : null;
   }
@@ -130,7 +136,7 @@ function notationOf(rows: readonly Fields[], forms: Forms, hasSemicolons: boolea
       if (typeof given !== 'string' || !NUMERIC.includes(form) || !/[.,]/.test(given)) continue;
       const { digits, unit } = partsOf(given.trim(), form);
       (unit === null ? ofNumbers : ofSizes).add(onlyMark(digits));
-      // Counts are whole, so the dot of 7.912 groups digits.
+      // Counts are integers, so the dot in a count such as 7.912 separates thousands.
       if (isWhole(form)) ofCounts.add(onlyMark(digits, Number.isInteger));
     }
   const agreed = (marks: Set<DecimalMark | null>): DecimalMark | null | undefined => {
@@ -148,18 +154,18 @@ const WORDS: Partial<Record<Form, RegExp>> = {
   duration: /^(?:\d+|(?:\d+(?:\.\d+)?(?:h|[mnuµμ]?s|m))+)$/,
 };
 
-/** Undefined where it has not the form. */
+/** Parses a cell that is not numeric; undefined if the cell does not match its format. */
 function wordOf(given: Json, form: Form): Json | undefined {
   const text = textOf(given);
   if (form === 'labels') return labelsOf(given);
-  // A spreadsheet formats these codes as it does any number.
+  // A spreadsheet may format the codes 0, 1 and 2 like any other number, such as `1.00`.
   const code = /^([012])(?:[.,]0+)?(?:e\+?0+)?$/i.exec(text)?.[1];
   if (form === 'state' && code !== undefined) return Number(code);
   if (form === 'flag') {
     if (code === '1' || /^(?:true|yes|y)$/i.test(text)) return true;
     return code === '0' || /^(?:false|no|n)$/i.test(text) ? false : undefined;
   }
-  // `SHOW TABLE REGIONS` decodes its keys.
+  // `SHOW TABLE REGIONS` prints decoded keys, which start with `t_`.
   if (form === 'key')
     return readKey(text) !== null || MASKED_KEY.test(text) || text.startsWith('t_') ? given : undefined;
   return WORDS[form]?.test(text) ? given : undefined;

@@ -10,7 +10,7 @@ const SETTINGS: readonly (readonly [Form, RegExp])[] = [
   ['flag', /^enable-(?:placement-rules|[\w-]+-(?:merge|replica|replacement))$|^halt-scheduling$/],
 ];
 
-/** Spells settings as PD does. One that cannot be read is named and left out, so that its default holds. */
+/** Normalizes the values of settings to PD's spelling. A setting that cannot be parsed is reported and removed, so that its default applies. */
 export function checkSettings(config: Map<string, string>, into: Reading): void {
   const row: Fields = {};
   const forms = new Map<string, Form>();

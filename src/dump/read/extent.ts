@@ -1,8 +1,11 @@
 import type { Extent } from './reading.ts';
 
-/** What the command above a list says about whether the list has everything. */
+/** Infers from the command above a list whether the list is complete. */
 
-/** `hasEnd`: the table's border or its count of rows shows that nothing was cut off. */
+/**
+ * Returns whether the result of a SQL query is complete. `hasEnd` is true if the table's border or its row count shows that nothing was cut
+ * off.
+ */
 export function extentOfQuery(query: string, hasEnd: boolean, rows: number): Extent {
   const limit = /\blimit\s+(\d+)\s*(?:[;"'\\]|$)/i.exec(query)?.[1];
   const isLimited = limit === undefined ? /\blimit\b/i.test(query) : rows >= Number(limit);
@@ -14,11 +17,11 @@ export function extentOfQuery(query: string, hasEnd: boolean, rows: number): Ext
   return /\bfrom\b/i.test(query) && hasEnd ? 'all' : 'likely';
 }
 
-/** jq and grep mark no end, so at best nothing speaks against it. */
+/** Returns whether the output of jq or grep is complete. Such output has no end marker, so it is at best likely to be. */
 export function extentOfFilter(command: string): Extent {
   const picksEntries =
     /select\s*\(|\[-?\d|\[:|\b(?:first|last|limit|head|tail)\b|--state|\b(?:store|region) +(?!--|-u)[\w]/;
-  // Context lines, or a value as the pattern, pick some stores. Names of fields pick lines of all.
+  // grep with context lines, or with a value as its pattern, selects only some stores. With field names, it selects lines of all stores.
   const picksLines = /grep.*(?:\s-\w*[ABCmv]|\b(?:Up|Down|Offline|Disconnected|Tombstone)\b|\d)/i;
   return picksEntries.test(command) || picksLines.test(command) ? 'part' : 'likely';
 }

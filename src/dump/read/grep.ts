@@ -1,18 +1,18 @@
 import { unquote } from './json.ts';
 import type { Fields } from './json.ts';
 
-/** Lines of `pd-ctl store` that grep has picked: members without the braces between them. */
+/** Reads the lines that grep selected from `pd-ctl store`: JSON members without the braces between them. */
 
-/** grep may put a file's name and a line's number first. */
+/** Matches the file name and line number that grep may print before a line. */
 const PREFIX = String.raw`^(?:[\w./-]+?[:-])?\s*`;
 export const MEMBER = new RegExp(String.raw`${PREFIX}"([\w-]+)":\s*("[^"]*"|[\w.+-]+),?$`);
-/** A pattern such as `store` also picks the line that opens a list or an object. */
+/** Matches a line that opens a JSON list or object, which a grep pattern such as `store` also selects. */
 export const OPENER = new RegExp(String.raw`${PREFIX}"([\w-]+)":\s*([[{])$`);
 const STRUCTURE = new RegExp(String.raw`${PREFIX}(?:"[\w-]+":\s*)?[[\]{}]+,?$`);
-/** The end of a cut answer looks the same for a few lines, until its first brace. */
+/** How many lines are examined to recognise grep's output. The tail of a truncated JSON value looks the same until its first brace. */
 const LOOK_AHEAD = 40;
 
-/** Tells grep's lines from JSON: there no member stands right in a list, and no name comes again without a brace before it. */
+/** Distinguishes grep's output from JSON. In JSON, no member is directly inside a list, and no name repeats without a brace before it. */
 class Brackets {
   isBroken = false;
   private hasBraces = false;
@@ -25,7 +25,7 @@ class Brackets {
     this.beginsList = false;
   }
 
-  /** False when the line is no bracket. */
+  /** Records a line that opens or closes brackets. Returns false for any other line. */
   take(line: string): boolean {
     const [, name, bracket] = OPENER.exec(line) ?? [];
     if (name === undefined && !STRUCTURE.test(line)) return false;
@@ -40,7 +40,7 @@ class Brackets {
   }
 }
 
-/** The records that begin at `at` and where they end; null when this is JSON without its beginning. */
+/** Parses grep's output from `at` into records, and returns where it ends. Null if the text is instead JSON whose beginning is missing. */
 export function grepped(text: string, at: number, isSaid: boolean): { rows: Fields[]; end: number } | null {
   const rows: Fields[] = [{}];
   const brackets = new Brackets();
@@ -68,7 +68,7 @@ export function grepped(text: string, at: number, isSaid: boolean): { rows: Fiel
   return isSure ? { rows, end } : null;
 }
 
-/** A key begins a label, and a value completes the last one. */
+/** Adds a `key` or `value` line to a store's labels: a key starts a new label, and a value completes the last one. */
 function addToLabels(row: Fields, part: 'key' | 'value', given: string): void {
   const labels = Array.isArray(row['labels']) ? row['labels'] : [];
   const value = unquote(given);

@@ -1,6 +1,6 @@
 /**
- * JSON as people paste it. `JSON.parse` will not do: it rounds timestamps, gives nothing of a text that is cut, and holds a
- * hundred thousand Regions at once. Whole numbers of 16 digits and more stay text here.
+ * A JSON value as people paste it, in which integers of 16 or more digits are kept as strings. `JSON.parse` will not do: it rounds
+ * timestamps, returns nothing for a truncated text, and holds a hundred thousand Regions at once.
  */
 export type Json = null | boolean | number | string | Json[] | Fields;
 export interface Fields {
@@ -19,15 +19,15 @@ const NO_BREAK_SPACE = 0xa0;
 export class JsonReader {
   private readonly text: string;
   at: number;
-  /** Reading stopped at `at`, inside of the value. */
+  /** True if parsing stopped at `at`, before the end of the value. */
   broken = false;
-  /** Where something was left out first; −1: nowhere. */
+  /** The offset of the first place where part of the JSON is missing; −1 if nothing is. */
   gap = -1;
   private gaps = 0;
-  /** By its second line that is not empty: forums drop the indentation of some lines and keep that of others. */
+  /** Whether the JSON is indented, judged by its second non-empty line: forums drop the indentation of some lines and keep that of others. */
   private indented: boolean | null = null;
   private readonly partial = new Set<Json | undefined>();
-  /** Takes each whole element of the list `regions`, which then stays empty. */
+  /** Called with each complete element of the list `regions`. The parsed list itself stays empty. */
   private readonly onRegion: (element: Json) => void;
 
   constructor(text: string, at: number, onRegion: (element: Json) => void) {
@@ -36,7 +36,7 @@ export class JsonReader {
     this.onRegion = onRegion;
   }
 
-  /** An object, a list, or members whose opening brace was not copied. */
+  /** Parses an object, a list, or the members of an object whose opening brace was not pasted. */
   read(): Json | undefined {
     return this.text[this.at] === '"' ? this.members(0, true) : this.value(0, false);
   }
@@ -50,13 +50,13 @@ export class JsonReader {
     const char = text[this.at];
     if (char === '"') return this.string();
     if (char === '{' || char === '[') {
-      // In an indented text, what opens in the first column is the next answer.
+      // In indented JSON, a bracket in the first column starts the next command's output.
       if (depth > DEPTH_MAX || (this.indented && text[this.at - 1] === '\n')) return this.stop();
       this.at++;
       return char === '{' ? this.members(depth, false) : this.elements(depth, streams);
     }
     SCALAR.lastIndex = this.at;
-    // A number at the very end may have lost digits.
+    // A number at the very end of the text may have been truncated.
     if (!SCALAR.test(text) || SCALAR.lastIndex === text.length) return this.stop();
     const word = text.slice(this.at, SCALAR.lastIndex);
     this.at += word.length;
@@ -102,7 +102,7 @@ export class JsonReader {
     return list;
   }
 
-  /** Goes to the next member or element; false at the end of them. */
+  /** Advances to the next member or element. Returns false at the end of the object or list. */
   private goesOn(closing: string): boolean {
     while (!this.broken) {
       this.skip();
@@ -138,7 +138,7 @@ export class JsonReader {
     return this.stop();
   }
 
-  /** Commas count as blanks: one too many or too few changes no meaning. */
+  /** Skips whitespace and commas. A surplus or missing comma does not change the meaning. */
   private skip(): void {
     const { text } = this;
     for (; this.at < text.length; this.at++) {
@@ -161,13 +161,16 @@ export class JsonReader {
   }
 }
 
-/** A changefeed begins with its state and its checkpoint, and a bundle of rules with whole rules. Half a store would mislead. */
+/**
+ * True if a truncated element is still usable. A changefeed begins with its state and checkpoint, and a rule bundle with complete rules,
+ * but half a store would mislead.
+ */
 function isUsefulWhenCut(value: Json): boolean {
   const fields = fieldsOf(value);
   return 'summary' in fields || 'checkpoint_tso' in fields || ('group_id' in fields && 'rules' in fields);
 }
 
-/** What stands between quotes; escapes that JSON does not know stay as they are. */
+/** Returns the contents of a quoted JSON string. If it has escapes that JSON does not know, the escapes are left as they are. */
 export function unquote(quoted: string): string {
   if (!quoted.startsWith('"')) return quoted;
   try {
@@ -183,7 +186,7 @@ export const listOf = (value: Json | undefined): Json[] => (Array.isArray(value)
 export const textOf = (value: Json | undefined): string =>
   value === undefined || typeof value === 'object' ? '' : String(value).trim();
 
-/** A figure that is not negative, written as a number or as text; else null. */
+/** Parses a non-negative number, given as a number or as text; null for anything else. */
 export function numberOf(value: Json | undefined): number | null {
   const number = typeof value === 'string' && value.trim() !== '' ? Number(value) : value;
   return typeof number === 'number' && Number.isFinite(number) && number >= 0 ? number : null;

@@ -6,19 +6,19 @@ import type { Reading, Server } from './reading.ts';
 import { memberOf, serverOf } from './servers.ts';
 import { elementOf, readStores } from './stores.ts';
 
-/** `TidbCluster` of TiDB Operator 1, the values of its old Helm chart, and the groups of Operator 2. */
+/** Reads a `TidbCluster` of TiDB Operator 1, the values of its old Helm chart, and the groups of Operator 2. */
 
 const ROLES = ['pd', 'tikv', 'tiflash'] as const;
 const ZONE_KEY = /(?:^|\/)zone$/;
 const HOST_KEY = /^(?:host|kubernetes\.io\/hostname)$/;
-/** A constraint spreads pods over the zones that there are. Most cloud regions have three. */
+/** The zones to assume if a constraint spreads pods over zones without naming them. Most cloud regions have three. */
 const USUAL_ZONES = ['zone-1', 'zone-2', 'zone-3'];
 const PODS_MAX = 500;
 
 interface Group {
   readonly name: string;
   readonly role: (typeof ROLES)[number];
-  /** With what it inherits from the cluster. */
+  /** The group's spec, including what it inherits from the cluster's. */
   readonly spec: Fields;
   readonly status: Fields;
 }
@@ -42,7 +42,7 @@ function groupsOf(resource: Fields): Group[] {
   });
 }
 
-/** False when none of the resources has pods of PD, TiKV or TiFlash. */
+/** Adds the servers of Kubernetes resources to the reading. Returns false if no resource has pods of PD, TiKV or TiFlash. */
 export function readKubernetes(resources: readonly Fields[], isWhole: boolean, into: Reading): boolean {
   const groups = resources.flatMap(groupsOf);
   if (groups.length === 0) return false;
@@ -52,7 +52,7 @@ export function readKubernetes(resources: readonly Fields[], isWhole: boolean, i
   for (const { role, spec } of groups) if (role === 'pd') readReplication(spec['config'], into);
   if (groups.some(({ status }) => 'stores' in status)) return readStatus(groups, isWhole, into);
 
-  // The operator copies the labels of a pod's node that `location-labels` names (tidb-operator: pkg/manager/member/node.go).
+  // TiDB Operator gives a store those labels of its node that `location-labels` names (tidb-operator: pkg/manager/member/node.go).
   const levels = (into.plannedConfig.get('location-labels') ?? '').toLowerCase().split(',');
   const zoneLabel = levels.find((label) => ZONE_KEY.test(label)) ?? 'zone';
   const hostLabel = levels.find((label) => HOST_KEY.test(label));
@@ -79,7 +79,7 @@ export function readKubernetes(resources: readonly Fields[], isWhole: boolean, i
   return true;
 }
 
-/** What `kubectl get -o yaml` adds of a cluster that runs. */
+/** Reads the status that `kubectl get -o yaml` adds for a running cluster. */
 function readStatus(groups: readonly Group[], isWhole: boolean, into: Reading): true {
   const valuesOf = (map: Json | undefined): Fields[] => Object.values(fieldsOf(map)).map(fieldsOf);
   const rows = groups.flatMap(({ role, status }) =>
@@ -102,7 +102,7 @@ function readStatus(groups: readonly Group[], isWhole: boolean, into: Reading): 
   return true;
 }
 
-/** PD's configuration is a map, or a text in TOML of which three lines matter. */
+/** Reads three replication settings from PD's configuration, which is either a map or a text in TOML. */
 function readReplication(config: Json | undefined, into: Reading): void {
   for (const name of ['location-labels', 'max-replicas', 'isolation-level']) {
     const line = new RegExp(`^\\s*(?:replication\\.)?${name}\\s*=\\s*(\\[[^\\]]*\\]|[^\\s#]+)`, 'm');
@@ -113,7 +113,7 @@ function readReplication(config: Json | undefined, into: Reading): void {
   }
 }
 
-/** The zones over which the pods are dealt; none where Kubernetes may put them anywhere. */
+/** Returns the zones over which a group's pods are spread; empty if Kubernetes may put them anywhere. */
 function zonesOf(spec: Fields): readonly string[] {
   const named: string[] = [];
   let isSpread = false;

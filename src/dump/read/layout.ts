@@ -7,15 +7,18 @@ import { misreadCell } from './reading.ts';
 import type { Reading } from './reading.ts';
 import { serverOf } from './servers.ts';
 
-/** A cluster that may not exist yet: tiup's topology file, and the resources of TiDB Operator. */
+/** Reads the layout of a cluster that may not exist yet: tiup's topology file, or the resources of TiDB Operator. */
 
-/** The keys with which such files begin. */
+/** Matches a line with which a topology file or a Kubernetes resource begins. */
 export const YAML_BEGINS =
   /^\s*(?:(?:global|monitored|server_configs|component_versions|topology|spec|metadata|rbac|pd|tikv|[a-z_]+_servers):\s*(?:#.*|[[{].*)?$|(?:apiVersion|kind|clusterName|tidb_version): )/;
 const YAML_LINE = /^(?:[\w."'/-]+:(?:\s|$)|- |---|<<:)/;
-/** Far more than a thousand servers need. */
+/** The most characters of YAML that are read: far more than a thousand servers need. */
 const YAML_CHARS_MAX = 1_000_000;
-/** The library counts the uses of an anchor times those of the anchors within it. Its own limit is 100. */
+/**
+ * The YAML library's limit on aliases, raised from its default of 100. The library multiplies the uses of an anchor by those of the anchors
+ * within it.
+ */
 const ALIASES_MAX = 5_000;
 
 interface AliasFault {
@@ -24,7 +27,7 @@ interface AliasFault {
   readonly name: string;
 }
 
-/** Where the YAML that begins at `at` ends: before a fence, a prompt or prose. */
+/** Returns the offset at which the YAML that begins at `at` ends: before a code fence, a prompt or prose. */
 export function yamlEnd(text: string, at: number): number {
   const lines = text.slice(at, at + YAML_CHARS_MAX).split('\n');
   const indent = lines[0]?.search(/\S/) ?? 0;
@@ -39,7 +42,7 @@ export function yamlEnd(text: string, at: number): number {
   return end;
 }
 
-/** Gives whether it was understood, and where in it the first mistake is. What stands before that is read. */
+/** Adds a YAML text to the reading, up to its first syntax error. Returns whether the text was recognised, and the offset of that error. */
 export function readYaml(
   yaml: string,
   into: Reading,
@@ -49,7 +52,7 @@ export function readYaml(
   let mistake: number | null = null;
   let documents: readonly Document[] = [];
   try {
-    // All values stay text: a label `01` is not the number 1.
+    // Keep all YAML values as strings: a label `01` is not the number 1.
     const parse = () =>
       parseAllDocuments(text, { schema: 'failsafe', merge: true, uniqueKeys: false, logLevel: 'silent' });
     documents = parse();
@@ -64,12 +67,12 @@ export function readYaml(
     const topologies = values.filter((each) => readTopology(each, isWhole, into));
     return { isRead: readKubernetes(values, isWhole, into) || topologies.length > 0, mistake };
   } catch {
-    // Without an alias, only nesting without end comes here.
+    // Only a faulty alias or excessively deep nesting throws here.
     return { isRead: false, mistake: mistake ?? 0, alias: aliasFault(documents) };
   }
 }
 
-/** The first alias without an anchor. If there is none, the aliases expand too far, and the last stands for them. */
+/** Returns the first alias without an anchor. If every alias has one, they expand too far, and the last alias is reported. */
 function aliasFault(documents: readonly Document[]): AliasFault | undefined {
   let found: AliasFault | undefined;
   for (const document of documents) {
@@ -91,7 +94,7 @@ const ROLES = [
   ['tiflash', 'flash_service_port', 3930],
 ] as const;
 
-/** `topology.yaml`, `show-config`, or `meta.yaml`, which has it under `topology`. */
+/** Reads tiup's `topology.yaml`, the output of `show-config`, or `meta.yaml`, which nests the same under `topology`. */
 function readTopology(document: Fields, isWhole: boolean, into: Reading): boolean {
   const file = { ...document, ...fieldsOf(document['topology']) };
   const common = fieldsOf(file['server_configs']);
@@ -140,7 +143,7 @@ function readTopology(document: Fields, isWhole: boolean, into: Reading): boolea
   return true;
 }
 
-/** tiup takes `a.b: 1` and `a: {b: 1}` alike. Later sections override earlier ones. */
+/** Flattens tiup's settings to dotted names, since tiup treats `a.b: 1` and `a: {b: 1}` alike. Later sections override earlier ones. */
 function settingsOf(sections: readonly (Json | undefined)[]): Map<string, string> {
   const settings = new Map<string, string>();
   const walk = (value: Json | undefined, path: readonly string[]): void => {

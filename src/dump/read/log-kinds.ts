@@ -1,10 +1,10 @@
 import { momentMs, tsoMs } from '../time.ts';
 
-/** The log lines that answer a question, and what their fields mean. */
+/** The kinds of log line that facts are made from, and what their fields mean. */
 
-/** A kind, a part of the message or of the error, and the fields without which the line says too little. */
+/** For each kind of log line: its name, a pattern for its message or error, and the fields that it must have. */
 const KNOWN = [
-  // TiCDC, classic architecture (tiflow: cdc/kv/shared_client.go, cdc/puller/ddl_puller.go, cdc/scheduler/internal/v3).
+  // Log lines of TiCDC's classic architecture (tiflow: cdc/kv/shared_client.go, cdc/puller/ddl_puller.go, cdc/scheduler/internal/v3).
   ['slow-table', /slow table/, 'checkpointts', 'resolvedts'],
   ['unscanned', /uninitialized slow region|initializes a region too slow/, 'regionid'],
   ['unresolved', /region not receiving resolved event|slow region/, 'regionid'],
@@ -15,7 +15,7 @@ const KNOWN = [
   ['ddl-wait', /ddl puller resolved ts has not advanced|wait resolved ts slow/, 'resolvedts'],
   ['unscheduled', /cannot advance checkpoint since missing|span hole detected/],
   ['gc-lost', /ErrGCTTLExceeded|ErrSnapshotLostByGC|ErrStartTsBeforeGC/],
-  // TiCDC, new architecture (ticdc: logservice/eventstore/event_store.go, logservice/logpuller, maintainer).
+  // Log lines of TiCDC's new architecture (ticdc: logservice/eventstore/event_store.go, logservice/logpuller, maintainer).
   ['late-table', /resolved ts lag is too large/, 'tableid', 'resolvedts'],
   ['subscriptions', /subscription lag snapshot/],
   ['dispatcher', /slow dispatcher by checkpointTs/, 'checkpointts', 'sentresolvedts', 'receivedresolvedts'],
@@ -23,7 +23,7 @@ const KNOWN = [
   ['no-heartbeat', /^checkpointTs can not be advanced, since missing capture heartbeat/],
   ['no-bootstrap', /can not advance checkpointTs since not bootstrapped/],
   ['memory', /subscription client (?:pause|resume) push region event/],
-  // TiDB (tidb: pkg/store/gcworker/gc_worker.go).
+  // Log lines of TiDB's GC worker (tidb: pkg/store/gcworker/gc_worker.go).
   ['gc-session', /gc safepoint blocked by a running session/, 'globalminstartts'],
   ['gc-service', /another service in the cluster requires an earlier safe point/, 'minsafepoint'],
   ['gc-blocked', /txn safe point not advanced/, 'newtxnsafepoint'],
@@ -32,7 +32,7 @@ const KNOWN = [
   ['gc-failed', /^(?:\[gc worker\] )?(?:resolve locks (?:failed|returns an error)|runGCJob)/],
   ['gc-busy', /already a gc job running/],
   ['gc-round', /starts the whole job|sent safe point to PD/, 'safepoint'],
-  // TiKV and PD.
+  // Log lines of TiKV and PD.
   ['gap', /the max gap of/, 'regionid', 'gap'],
   ['leaderless', /leader missing longer than|region (?:has |have )?no leader/, 'regionid'],
   ['merge-gap', /log gap.{0,80}skip merge/, 'regionid'],
@@ -51,7 +51,7 @@ export type LogKind = (typeof KNOWN)[number][0];
 
 const ANY = new RegExp(KNOWN.map(([, { source }]) => source.replace(/^\^/, '')).join('|'));
 
-/** Most lines of a log are of no interest, and this spares reading their fields. */
+/** A quick test for whether a log line may be of a known kind. Most lines are not, and their fields then need no parsing. */
 export const mayBeKnown = (line: string): boolean => ANY.test(line);
 
 export function kindOf(said: string, fields: Readonly<Record<string, string>>): LogKind | null {
@@ -61,7 +61,7 @@ export function kindOf(said: string, fields: Readonly<Record<string, string>>): 
   return needs.every(has) ? kind : null;
 }
 
-/** Gives one name to what releases and components name differently, and lifts the fields of a slow Region out of their JSON. */
+/** Normalizes the field names that differ between releases and components, and extracts the fields of a slow Region from their JSON. */
 export function withUsualNames(message: string, given: Record<string, string>): Record<string, string> {
   const { slowregion = '', region = '', namespace = given['keyspace'] } = given;
   const inner = (name: string): string | undefined =>

@@ -6,17 +6,23 @@ import { readOperator } from './operators.ts';
 import type { Operator, Reading } from './reading.ts';
 import { countWarning } from './warnings.ts';
 
-/** Whatever stands before it is grep's or kubectl's. Forums make a link of the file's name. */
+/**
+ * Matches the time, level and source file of a line in the unified log format. grep or kubectl may add a prefix, and forums turn the file's
+ * name into a link.
+ */
 const HEAD =
   /\[(\d{4}\/\d\d\/\d\d [^\]]{8,30})\]\s\[\s?([A-Za-z]+)\]\s\[\[?[^\]]{0,200}(?:\](?:\([^)]*\)\]?)?(?:\s|$)|$)/;
-/** Formats whose message is the rest of the line: before the unified format, Rust's tracing, and Kubernetes. */
+/** Patterns for the log formats whose message is the rest of the line: the one before the unified format, Rust's tracing, and Kubernetes. */
 const PLAIN_HEADS = [
   /\d{4}\/\d\d\/\d\d [\d:.]+ (?:(?<level>[A-Z]+) )?[\w.]+:\d+: (?:\[(?<after>[a-z]+)\] )?/,
   /(?<time>\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]+ ?(?:Z|[+-][\d:]+)?)\]?\s+\[?(?<level>DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL)\]?:?\s+/,
   /^(?<level>[IWEF])\d{4} [\d:.]+ +\d+ [\w.-]+:\d+\] /,
 ];
 const QUOTED = String.raw`"(?:[^"\\]|\\.)*`;
-/** The last field may be cut. Of a cut value only a quoted one is kept: a number may have lost digits. */
+/**
+ * Matches one `[name=value]` field of a log line. The last field may be truncated; its value is then kept only if quoted, because a number
+ * may have lost digits.
+ */
 const FIELD = new RegExp(
   String.raw`\[(${QUOTED}"|[^[\]=]*)(?:=(${QUOTED}"|(?!${QUOTED}\\?$)[^\]]*))?\]|\[(?:([\w-]+)=)?(${QUOTED}"?)\\?$`,
   'g',
@@ -24,13 +30,16 @@ const FIELD = new RegExp(
 const WRAPPED = /(?<=\.(?:go|rs):[^\]\n]{1,8}\])\r?\n(?=\[")|(?<=\])\r?\n(?=\[[\w-]+=)/g;
 
 /**
- * TiDB Dashboard's log search shows a time and a server before the file's name, and no level. A copy may join these columns or put each
- * on a line (tidb-dashboard: SearchLogs/components/SearchResult.tsx).
+ * Matches the columns of TiDB Dashboard's log search: a time and a server before the file's name, and no level. When copied, the columns
+ * may be joined or each on its own line (tidb-dashboard: SearchLogs/components/SearchResult.tsx).
  */
 const DASHBOARD_HEAD =
   /(\d{4})-(\d\d)-(\d\d [\d:.]{8,12}) \(UTC([+-]\d\d:\d\d)\)\s{0,8}[A-Za-z]{2,12} \S{1,260}?\s{0,8}(?=\[\[?[\w.-]{1,80}:\d)/g;
 
-/** Restores lines as the server wrote them. People also put the fields of a long line on lines of their own. */
+/**
+ * Restores log lines as the server wrote them, after TiDB Dashboard has reformatted them or a person has wrapped their fields onto separate
+ * lines.
+ */
 export function unwrapLogLines(pasted: string): string {
   const text = pasted.includes('(UTC')
     ? pasted.replaceAll(DASHBOARD_HEAD, '[$1/$2/$3 $4] [UNKNOWN] ')
@@ -38,7 +47,7 @@ export function unwrapLogLines(pasted: string): string {
   return HEAD.test(text) ? text.replaceAll(WRAPPED, ' ') : text;
 }
 
-/** False when it is no line of a log. */
+/** Adds a log line to the reading. Returns false if the line is in no known log format. */
 export function readLogLine(line: string, into: Reading): boolean {
   const head = HEAD.exec(line);
   if (head === null) return readPlainLine(line, into);
@@ -70,7 +79,7 @@ function readPlainLine(line: string, into: Reading): boolean {
   return false;
 }
 
-/** The same with `format = "json"`. */
+/** Reads a log line that was written with `format = "json"`. */
 export function readJsonLog(line: Fields, into: Reading): void {
   const fields = Object.entries(line).map(([name, value]): Field => {
     return [name, typeof value === 'object' ? JSON.stringify(value) : String(value ?? '')];
@@ -88,7 +97,10 @@ function seen(time: string, into: Reading): number | null {
   return atMs;
 }
 
-/** PD gives an operator up when it is cancelled, removed, replaced, expired or stale (pd: pkg/schedule/operator/operator_controller.go). */
+/**
+ * Returns an operator's state from its log message. PD gives an operator up when it is cancelled, removed, replaced, expired or stale (pd:
+ * pkg/schedule/operator/operator_controller.go).
+ */
 function operatorEnd(message: string): Operator['end'] {
   if (message.startsWith('add')) return 'running';
   if (message.includes('finish')) return 'finished';
@@ -112,7 +124,7 @@ function take(time: string, level: string, message: string, given: readonly Fiel
     if (!readOperator(fields['operator'] ?? '', into, { end, takesMs, atMs, cancelReason }))
       countWarning({ level: hasFailed ? 'WARN' : level, message, said, atMs, fields }, into.warnings);
   } else if (kind === 'subscriptions') {
-    // Its list of the slowest says of each what a line of its own would.
+    // Each entry in the line's list of slowest subscriptions is read as a separate `late-table` line.
     const slowest = /resolvedTs\\?":"?(\d+)[^{}]*?tableID: (\d+),/;
     for (const entry of (fields['slowestinitializedsubscriptions'] ?? '').split('{')) {
       const [, resolvedts, tableid] = slowest.exec(entry) ?? [];

@@ -1,8 +1,11 @@
-/** Numbers as spreadsheets and people write them: `7,912`, `7.912`, `7 912`, `7'912`, `120,5` and `1,2E+06`. */
+/** Parses numbers as spreadsheets and people write them: `7,912`, `7.912`, `7 912`, `7'912`, `120,5` and `1,2E+06`. */
 
 export type DecimalMark = '.' | ',';
 
-/** Groups have three digits, or in India two before the last three. */
+/**
+ * Returns the pattern of a number with this decimal mark and group separator. Groups have three digits, or in India two before the last
+ * three.
+ */
 const numeral = (mark: string, group: string): RegExp =>
   new RegExp(
     String.raw`^\+?(\d+|[1-9]\d{0,2}(?:[${group} '’]\d{3})+|[1-9]\d?(?:,\d\d)+,\d{3})(?:[${mark}](\d+))?(?:e([+-]?\d+))?$`,
@@ -12,11 +15,11 @@ const NUMERALS = { '.': numeral('.', ','), ',': numeral(',', '.') };
 
 export interface Numeral {
   readonly value: number;
-  /** Scientific notation has left out some digits of its whole part. */
+  /** True if scientific notation has dropped digits of the number's integer part. */
   readonly isRounded: boolean;
 }
 
-/** Null where the text is no number under this decimal mark. */
+/** Parses a number with the given decimal mark; null if the text is no such number. */
 export function numeralOf(text: string, mark: DecimalMark): Numeral | null {
   const [, whole, fraction = '', exponent] = NUMERALS[mark].exec(text) ?? [];
   if (whole === undefined || (exponent !== undefined && /\D/.test(whole))) return null;
@@ -24,7 +27,7 @@ export function numeralOf(text: string, mark: DecimalMark): Numeral | null {
   return Number.isFinite(value) ? { value, isRounded: Number(exponent ?? 0) > fraction.length } : null;
 }
 
-/** The only mark under which the text is a number that `fits`. Null if both will do, or neither. */
+/** Returns the only decimal mark with which the text is a number that `fits`. Null if both marks work, or neither. */
 export function onlyMark(text: string, fits: (value: number) => boolean = () => true): DecimalMark | null {
   const [dot, comma] = (['.', ','] as const).map((mark) => {
     const read = numeralOf(text, mark);

@@ -3,7 +3,10 @@ import type { Operator, Reading } from './reading.ts';
 const BETWEEN_STEPS =
   /, | (?=add (?:learner )?peer|promote learner|remove peer|transfer leader|(?:merge|split) region)/;
 
-/** An operator as PD prints it, in `operator show` and in its log (pd: pkg/schedule/operator/operator.go). False when it is cut before the step that it has reached. */
+/**
+ * Reads an operator as PD prints it in `operator show` and in its log (pd: pkg/schedule/operator/operator.go). Returns false if the text is
+ * truncated before the operator's current step.
+ */
 export function readOperator(text: string, into: Reading, logged: Partial<Operator> = {}): boolean {
   const name = /^"?([\w-]+)/.exec(text)?.[1];
   const region = /, region:(\d+)/.exec(text)?.[1];
@@ -27,7 +30,10 @@ export function readOperator(text: string, into: Reading, logged: Partial<Operat
   return true;
 }
 
-/** Numbered from v7.5 on. Before, commas or only blanks part the steps, and commas also the changes within a joint step. */
+/**
+ * Splits an operator's list of steps. From v7.5 on, steps are numbered. Before that, commas or just spaces separate the steps, and commas
+ * also separate the changes within a joint step.
+ */
 function stepsOf(text: string): string[] {
   if (text.startsWith('0:{')) return [...text.matchAll(/:\{([^{}]*)\}/g)].map(([, step = '']) => step);
   const steps: string[] = [];

@@ -10,34 +10,40 @@ import type { Fields, Json } from './json.ts';
 import { misread } from './reading.ts';
 import type { Reading } from './reading.ts';
 
-/** What a text says about where replicas belong, and how fast they may get there. */
+/** What one pasted text says about placement rules, store limits and the replication mode. */
 export interface Placement {
-  /** Keys in hexadecimal and names of labels in lower case, as those of Regions and stores. */
+  /** The placement rules, with keys in hexadecimal and label names in lower case, as in Regions and stores. */
   readonly rules: PlacementRule[];
   readonly groups: RuleGroup[];
-  /** Rows of `SHOW PLACEMENT`. They name tables but no keys, so they give no rules. */
+  /** The rows of `SHOW PLACEMENT`. They name tables but no keys, so no rules can be derived from them. */
   readonly policies: { readonly target: string; readonly state: string }[];
   readonly limits: Map<number, Partial<StoreLimit>>;
   /** The replication mode, and the settings and the state of DR auto-sync. */
   readonly mode: Map<string, string>;
 }
 
-/** Replicas a minute. */
+/** A store's limits on adding and removing replicas, in replicas per minute. */
 export interface StoreLimit {
   readonly addPeer: number;
   readonly removePeer: number;
 }
 
-/** Far more than any rule asks for. Fitting tries subsets of the replicas. */
+/**
+ * The highest replica count accepted in a rule, far more than any real rule has. It is limited because fitting tries subsets of the
+ * replicas.
+ */
 const COUNT_MAX = 16;
-/** Commands and addresses that ask for some of the rules only. */
+/** Matches commands and URLs that return only some of the placement rules. */
 const SOME_RULES = /--(?:group|id|region)\b|rule-bundle get|rules\/(?:group|region|key)|rule\/\w/;
 
 const LIMIT_FORMS = formsOf({ number: 'add-peer remove-peer rate' });
 
 const isRule = (fields: Fields): boolean => 'group_id' in fields && ('role' in fields || 'count' in fields);
 const isBundle = (fields: Fields): boolean => 'group_id' in fields && 'rules' in fields;
-/** PD leaves out an index of 0 and an override that is off, so only the command tells `{"id": "pd"}` from other answers. */
+/**
+ * True if a JSON object is a rule group. PD omits an index of 0 and a false override, so only the command distinguishes `{"id": "pd"}` from
+ * other output.
+ */
 const isGroup = (fields: Fields, command: string): boolean =>
   typeof fields['id'] === 'string' &&
   Object.keys(fields).every((name) => ['id', 'index', 'override'].includes(name)) &&
@@ -64,7 +70,7 @@ export function readPlacement(value: Json | undefined, source: Source): boolean 
     return true;
   }
   const fields = fieldsOf(value);
-  // `config show all` has these among the other settings.
+  // `config show all` includes the replication mode and the store limits among the other settings.
   readMode(fieldsOf(fields['replication-mode']), into);
   readLimits(fieldsOf(fields['schedule'])['store-limit'] ?? fields['store-limit'], source);
   return readMode(fields, into) || readLimits(value, source);
@@ -108,7 +114,7 @@ function readRule(fields: Fields, path: string, into: Reading): boolean {
   return true;
 }
 
-/** `config show replication-mode`, or the status in PD's API. */
+/** Reads the replication mode from `config show replication-mode`, or from the status in PD's API. */
 function readMode(fields: Fields, into: Reading): boolean {
   const name = textOf(fields['replication-mode'] ?? fields['mode']).replaceAll('_', '-');
   if (name !== 'majority' && name !== 'dr-auto-sync') return false;
@@ -120,7 +126,7 @@ function readMode(fields: Fields, into: Reading): boolean {
   return true;
 }
 
-/** By store. Up to v4.0.1 there is one rate for both directions. */
+/** Reads store limits, keyed by store id. Up to v4.0.1 there is one rate for both adding and removing. */
 function readLimits(value: Json | undefined, { into, isWhole }: Source): boolean {
   let found = false;
   for (const [store, limit] of Object.entries(fieldsOf(value))) {

@@ -3,7 +3,7 @@ import type { LogKind } from './log-kinds.ts';
 import type { Placement } from './placement.ts';
 import type { Warning } from './warnings.ts';
 
-/** What texts hold, as plain data. Times are milliseconds since 1970. Sink addresses are never read. */
+/** The contents of pasted texts, as plain data. Times are milliseconds since 1970. Sink addresses are never read. */
 
 export const STORE_STATES = ['Up', 'Disconnected', 'Down', 'Offline', 'Tombstone'] as const;
 
@@ -14,19 +14,19 @@ export interface Store {
   readonly id: number;
   readonly address: string;
   readonly state: (typeof STORE_STATES)[number];
-  /** Names in lower case, as PD compares them. */
+  /** The store's labels, with their names in lower case, as PD compares them. */
   readonly labels: ReadonlyMap<string, string>;
   readonly version: string;
   readonly heartbeatMs: number | null;
-  /** How much older its heartbeat is than the newest of the same list; Infinity for an Offline store that has none. */
+  /** How much older the store's heartbeat is than the newest in the same list; Infinity for an Offline store without a heartbeat. */
   readonly silentMs: number;
   readonly uptimeMs: number | null;
-  /** Bytes; 0: not reported. */
+  /** The size of the store's disk in bytes; 0 if not reported. */
   readonly capacity: number;
   readonly available: number;
-  /** `used_size`: the store's own files. Null where the text does not have it. */
+  /** `used_size`: the bytes of the store's own files. Null if the text does not have it. */
   readonly used: number | null;
-  /** Null, here and below: the text does not have the figure. */
+  /** The number of Regions that the store leads. This and the following metrics are null if the text does not have them. */
   readonly leaders: number | null;
   readonly leaderWeight: number;
   readonly leaderScore: number | null;
@@ -37,14 +37,14 @@ export interface Store {
   readonly regionScore: number;
   readonly slowScore: number;
   readonly sendingSnapshots: number;
-  /** What its text leaves out. The id is then a running number, and the state is taken for Up. */
+  /** Which fields the pasted text lacks. A missing id is replaced by a sequence number, and a missing state by Up. */
   readonly lacks?: { readonly id?: boolean; readonly state?: boolean; readonly labels?: boolean };
 }
 
 /** A store or a member of PD that is known by its address and has no id. */
 export interface Server extends Store {
   readonly role: 'pd' | 'tikv' | 'tiflash';
-  /** All that it listens on, where the text lists them. */
+  /** All ports that the server listens on, if the text lists them. */
   readonly ports: readonly string[];
 }
 
@@ -53,52 +53,55 @@ export interface Instance {
   readonly address: string;
   readonly role: string;
   readonly ports: readonly string[];
-  /** As tiup prints it. */
+  /** The instance's status, as tiup prints it. */
   readonly status: string;
-  /** Null where the status does not tell. */
+  /** The store state that `status` corresponds to; null if the status gives none. */
   readonly state: Store['state'] | null;
-  /** Its table has all rows of its role. */
+  /** True if the pasted table lists all instances of this role. */
   readonly isOfAll: boolean;
 }
 
-/** Whether a list has everything. `likely`: nothing speaks against it, but neither its command nor its end shows it. */
+/** Whether a pasted list is complete. `likely` means that nothing suggests otherwise, but neither its command nor its end proves it. */
 export type Extent = 'all' | 'likely' | 'part';
 
 export interface ServerList {
   readonly servers: readonly Server[];
-  /** Of its stores. */
+  /** Whether the list has all stores. */
   readonly extent: Extent;
   readonly hasAllMembers: boolean;
-  /** From a file that describes a cluster, not from one that runs. */
+  /** True if the list comes from a file that describes a cluster, not from a running cluster. */
   readonly isPlanned: boolean;
 }
 
-/** Replicas are named by their stores. */
+/** A real Region, as read from a pasted text. Its replicas are given as store ids. */
 export interface Region {
   readonly id: number;
-  /** Null where PD leaves keys out, or hides them. */
+  /** The Region's start key; null if PD omits or hides keys. */
   readonly start: string | null;
   readonly end: string | null;
   readonly version: number;
   readonly confVer: number;
   readonly voters: readonly number[];
-  /** The voters before a joint change; empty outside of one. */
+  /** The voters of the old configuration during a joint change; empty at other times. */
   readonly outgoing: readonly number[];
   readonly learners: readonly number[];
-  /** 0: none. */
+  /** The store of the Region's leader; 0 if there is none. */
   readonly leader: number;
   readonly down: readonly number[];
   readonly downMs: number;
   readonly pending: readonly number[];
-  /** 0: not known; 1: empty. */
+  /** The Region's approximate size in MiB: 0 if unknown, and 1 if the Region is empty. */
   readonly mib: number;
   readonly keys: number;
-  /** Bytes between two reports of the leader, about a minute. */
+  /** The bytes written between two reports of the Region's leader, which are about a minute apart. */
   readonly written: number;
   readonly read: number;
-  /** With its database, where TiDB has named it. */
+  /** The Region's table as `database.table`, if TiDB has named it. */
   readonly table?: string;
-  /** What a table or an excerpt leaves out. Some voter is then taken for the leader, and each replica for a healthy voter. */
+  /**
+   * Which fields a SQL table or an excerpt lacks. An arbitrary voter is then assumed to be the leader, and each replica to be a healthy
+   * voter.
+   */
   readonly lacks?: { readonly leader?: boolean; readonly roles?: boolean; readonly health?: boolean };
 }
 
@@ -110,17 +113,17 @@ export interface Changefeed {
   readonly state: string;
   readonly checkpointMs: number;
   readonly resolvedMs: number | null;
-  /** Only its code: the message may quote the sink. */
+  /** The code of the changefeed's error. The message is not kept, because it may quote the sink's address. */
   readonly error: string;
   readonly errorMs: number | null;
 }
 
 export interface SafePoint {
   readonly service: string;
-  /** All digits of the timestamp. */
+  /** The safe point's timestamp as text, with all its digits. */
   readonly tso: string;
   readonly atMs: number;
-  /** Null: never. */
+  /** When the safe point expires; null if it never does. */
   readonly expiresMs: number | null;
 }
 
@@ -131,18 +134,18 @@ export interface Operator {
   readonly steps: readonly string[];
   readonly end: 'running' | 'finished' | 'timeout' | 'given-up';
   readonly takesMs: number | null;
-  /** Only newer releases of PD log it. */
+  /** Why the operator was cancelled. Only newer releases of PD log this. */
   readonly cancelReason?: string | undefined;
-  /** Of its log line. */
+  /** The time of the operator's log line; null if unknown. */
   readonly atMs: number | null;
 }
 
-/** Bytes per second on one store. */
+/** The read or write traffic of one store, in bytes per second. */
 export interface Heat {
   readonly of: 'read' | 'write' | 'flow';
   readonly store: number;
   readonly bytes: number;
-  /** Null for `hot store`, which names none. */
+  /** The store's hot Regions; null for `hot store`, which lists none. */
   readonly regions: readonly { readonly id: number; readonly bytes: number }[] | null;
 }
 
@@ -150,7 +153,7 @@ export interface LogLine {
   readonly kind: LogKind;
   readonly atMs: number | null;
   readonly message: string;
-  /** Names in lower case and letters only: `regionID`, `region-id` and `region_id` are `regionid`. */
+  /** The log line's fields, with their names reduced to lower-case letters: `regionID`, `region-id` and `region_id` all become `regionid`. */
   readonly fields: Readonly<Record<string, string>>;
 }
 
@@ -182,25 +185,25 @@ export type Kind =
 
 export interface Reading {
   readonly name: string;
-  /** What was recognised in it. */
+  /** The kinds of content that were recognised in the text. */
   readonly kinds: Set<Kind>;
-  /** The kinds of which it is known to hold everything. */
+  /** The kinds for which the text is known to have the complete list. */
   readonly whole: Set<Kind>;
-  /** The kinds of which it may hold everything. */
+  /** The kinds for which the text probably has the complete list. */
   readonly likelyWhole: Set<Kind>;
   readonly problems: Sentence[];
-  /** What had to be assumed to read it. */
+  /** Sentences on what had to be assumed to read the text. */
   readonly assumed: Sentence[];
   readonly serverLists: ServerList[];
   readonly instances: Instance[];
-  /** The names of the fields of which a cell could not be read. */
+  /** The names of the fields that had at least one unreadable cell. */
   readonly unreadFields: Set<string>;
   readonly details: RegionDetail[];
-  /** PD's settings in a layout: they hold until `config show` says otherwise. */
+  /** PD's settings from a topology file or Kubernetes resource. They apply unless `config show` says otherwise. */
   readonly plannedConfig: Map<string, string>;
   readonly stores: Store[];
   readonly regions: Region[];
-  /** Answers to `region check`. */
+  /** The results of `region check` commands. */
   readonly checks: { readonly what: string; readonly found: number }[];
   readonly config: Map<string, string>;
   readonly placement: Placement;
@@ -218,9 +221,9 @@ export interface Reading {
   readonly warnings: Map<string, Warning>;
   readonly actors: StreamActor[];
   gcSafePoint: string;
-  /** The time of the newest log line, understood or not. */
+  /** The time of the newest log line, whether or not its kind is known. */
   loggedMs: number | null;
-  /** From a line of tiup. */
+  /** The cluster's version, as a line of tiup or a layout file gives it. */
   version: string;
 }
 
@@ -236,21 +239,21 @@ export function emptyReading(name: string): Reading {
   };
 }
 
-/** The first problem of each kind tells enough. */
+/** Adds a problem to the reading, unless one of the same kind is there already. */
 export function complain(into: Reading, problem: Sentence): void {
   if (!into.problems.some(([id]) => id === problem[0])) into.problems.push(problem);
 }
 
 const quoted = (got: unknown): string => (JSON.stringify(got) ?? 'nothing').slice(0, 60);
 
-/** Names an entry that is left out because of one field. Of entries that fail alike, the first tells enough. */
+/** Reports an entry that is skipped because of one invalid field. Only the first entry with the same `expected` is reported. */
 export function misread(into: Reading, path: string, expected: string, got: unknown): null {
   if (!into.problems.some((each) => each[0] === 'read.expected' && each[3] === expected))
     into.problems.push(['read.expected', into.name, path, expected, quoted(got)]);
   return null;
 }
 
-/** What a cell should hold. The last two are asked of a figure that is ambiguous or rounded. */
+/** The format that a cell should have. `one-mark` and `all-digits` are reported for a number that is ambiguous or rounded. */
 export type Form =
   | 'id'
   | 'count'
@@ -269,10 +272,10 @@ export type Form =
   | 'all-digits';
 
 export type Unit = 'line' | 'entry' | 'store' | 'Region';
-/** Null where the name of the field says enough. */
+/** Where a cell is, such as its line or its store's id. Null if the field's name identifies the cell. */
 export type Place = readonly [Unit, number] | null;
 
-/** Names a cell that cannot be read. The cells of one field that fail alike share a sentence, which lists their places. */
+/** Reports a cell that cannot be parsed. Cells of one field that fail in the same way share one sentence, which lists their locations. */
 export function misreadCell(into: Reading, place: Place, field: string, form: Form, got: unknown): void {
   const [unit = 'entry', at] = place ?? [];
   const said = into.problems.find(

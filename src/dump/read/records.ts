@@ -11,16 +11,16 @@ import { PEERS_MAX, someVoter } from './regions.ts';
 import { serverOf } from './servers.ts';
 import { elementOf, readStore, readStores, STORE_FORMS } from './stores.ts';
 
-/** Flat records with any choice of fields: the rows of TiDB's tables, and what jq or grep leave of PD's answers. */
+/** Reads flat records with any selection of fields: the rows of TiDB's tables, and what jq or grep leave of PD's output. */
 
 export type RecordKind = 'stores' | 'addresses' | 'peers' | 'regions' | 'details' | 'servers' | 'settings';
 
-/** What the command and the end of a list say about it. */
+/** What is known about a list of records from its command and from how it ends. */
 export interface Origin {
   readonly extent: Extent;
-  /** The statement of SQL; '' when none was copied. */
+  /** The SQL statement above the records; '' if none was pasted. */
   readonly query: string;
-  /** Of a table: the line of a row, by its index. */
+  /** For a table, maps a row's index to its line number. */
   readonly lineOf?: ((index: number) => number) | undefined;
   readonly hasSemicolons?: boolean;
 }
@@ -54,12 +54,12 @@ const FORMS: Partial<Record<RecordKind, Forms>> = {
   ]),
 };
 
-/** Names are in lower case. Null when the record is of nothing known. */
+/** Returns the kind of a record from its field names, which must be in lower case. Null if the kind is unknown. */
 export function kindOf(row: Fields): RecordKind | null {
   const has = (...names: string[]): boolean => names.some((name) => name in row);
   const hasId = numberOf(row['region_id'] ?? row['store_id'] ?? row['id']) !== null;
   if (hasId && storesIn(row).length > 0) return 'regions';
-  // Hot peers and TiCDC's captures have ids and addresses too.
+  // Rule out hot peers and TiCDC's captures, which have ids and addresses too.
   if (has('hot_degree', 'flow_bytes', 'is_owner')) return null;
   if (has('region_id') && has('store_id')) return 'peers';
   if (has('region_id')) return has(...OF_REGIONS) ? 'details' : null;
@@ -71,7 +71,10 @@ export function kindOf(row: Fields): RecordKind | null {
   return has('type') && has('instance') ? kindOfClusterRow(row) : null;
 }
 
-/** TiDB's `CLUSTER_*` tables all have `type` and `instance`. Those on hardware and load are not read. */
+/**
+ * Returns the kind of a row of TiDB's `CLUSTER_*` tables, which all have `type` and `instance`. The tables on hardware and load are not
+ * read.
+ */
 function kindOfClusterRow(row: Fields): RecordKind | null {
   if ('value' in row) return 'device_type' in row ? null : 'settings';
   const isServer = ['status_address', 'version', 'uptime'].some((name) => name in row);
@@ -83,7 +86,7 @@ const storesIn = (row: Fields): number[] =>
     ({ length }) => length > 0,
   ) ?? [];
 
-/** False when they hold nothing that answers a question. */
+/** Adds records of one kind to the reading. Returns false if they contain nothing that a fact could use. */
 export function readRecords(
   kind: RecordKind,
   rows: readonly Fields[],
@@ -105,7 +108,7 @@ export function readRecords(
   } else if (kind === 'details') addDetails(rows.filter((row) => regionIdOf(row) > 0).map(detailOf), into);
   else if (kind === 'settings') return readSettings(rows, into);
   else {
-    // `CLUSTER_INFO` lists no states.
+    // `CLUSTER_INFO` does not list the servers' states.
     const servers = rows.flatMap(
       ({ type, instance, version }) =>
         serverOf(textOf(type), textOf(instance), { version: textOf(version) }) ?? [],
@@ -121,7 +124,10 @@ export function readRecords(
   return true;
 }
 
-/** Each Region has a leader, so no store has many more replicas than all have leaders. */
+/**
+ * True if a list of stores looks complete. Each Region has a leader, so no store can have many more replicas than all stores together have
+ * leaders.
+ */
 function looksWhole(stores: readonly Store[]): boolean {
   const counted = knowing(stores, 'leaders', 'replicas');
   const most = highest(counted, ({ replicas }) => replicas)?.replicas ?? 0;
@@ -132,7 +138,7 @@ function looksWhole(stores: readonly Store[]): boolean {
   );
 }
 
-/** Such a cell has been named already. */
+/** True if a row's id could not be parsed. `readCells` has already reported such a cell. */
 const hasUnreadId = (row: Fields): boolean =>
   ['region_id', 'store_id', 'id'].some((name) => name in row && row[name] === undefined);
 
@@ -158,7 +164,7 @@ function readAddresses(rows: readonly Fields[], extent: Extent, into: Reading): 
   into.kinds.add('servers');
 }
 
-/** `SHOW CONFIG` and `CLUSTER_CONFIG`: PD's rows. */
+/** Reads PD's settings from the rows of `SHOW CONFIG` or `CLUSTER_CONFIG`. */
 function readSettings(rows: readonly Fields[], into: Reading): boolean {
   let found = false;
   for (const { type, name, key, value } of rows) {
@@ -174,11 +180,11 @@ function readSettings(rows: readonly Fields[], into: Reading): boolean {
 const storeOf = (row: Fields): number => numberOf(row['store_id']) ?? 0;
 const regionIdOf = (row: Fields): number => numberOf(row['region_id'] ?? row['id']) ?? 0;
 
-/** Only what the record has. */
+/** Converts a record to the details of a Region, with only the fields that the record has. */
 function detailOf(row: Fields): RegionDetail {
   const [from = row['start'], to = row['end']] =
     'key' in row ? listOf(row['key']) : [row['start_key'], row['end_key']];
-  // `SHOW TABLE REGIONS` decodes its keys, which loses their order.
+  // `SHOW TABLE REGIONS` prints decoded keys, which no longer sort correctly, so they are ignored.
   const isRaw = from !== undefined && to !== undefined && !('scattering' in row);
   const [start, end] = isRaw ? [readKey(textOf(from)), readKey(textOf(to))] : [null, null];
   const figures = {
@@ -242,7 +248,7 @@ function flatRegion(row: Fields, into: Reading): Region | null {
     .map((name) => row[name])
     .find((each) => each !== undefined);
   const leader = numberOf(fieldsOf(given)['store_id'] ?? given) ?? 0;
-  // Another number is that of the peer.
+  // A leader id that is not one of the Region's stores is a peer id, and cannot be used.
   const isLed = given !== undefined && (leader === 0 || voters.includes(leader));
   return {
     ...{ ...BARE, ...detail, voters, learners: [], down: [], downMs: 0, pending: [] },
@@ -251,17 +257,20 @@ function flatRegion(row: Fields, into: Reading): Region | null {
   };
 }
 
-/** A condition on these columns keeps some replicas of a Region and drops others. */
+/** Matches a SQL condition on a column of the replicas, which keeps some replicas of a Region and drops others. */
 const SPLITS_REGIONS =
   /\bwhere\b.*\b(?:store_id|peer_id|is_leader|is_learner|status|down_seconds|address)\b\s*(?:[=<>!]|in\b|is\b|like\b)(?!\s*\w+\.[a-z])/i;
 
-/** `TIKV_REGION_PEERS`, alone or joined with the other two tables. A Region's rows repeat for each of its tables and indexes. */
+/**
+ * Reads the rows of `TIKV_REGION_PEERS`, alone or joined with the tables of Regions and stores. A Region's rows repeat for each of its
+ * tables and indexes.
+ */
 function readPeers(rows: readonly Fields[], { extent, query }: Origin, into: Reading): void {
   const [first = {}] = rows;
   const odd = rows.find((row) => regionIdOf(row) === 0 || storeOf(row) === 0);
   if (odd !== undefined && !hasUnreadId(odd))
     misread(into, 'REGION_ID, STORE_ID', 'numbers', [odd['region_id'], odd['store_id']]);
-  // Without one of its replicas, a Region would seem to have another majority.
+  // Drop each Region with an unreadable replica: without that replica, its majority would be computed wrongly.
   const maimed = new Set(rows.filter((row) => storeOf(row) === 0).map(regionIdOf));
   const good = rows.filter((row) => regionIdOf(row) > 0 && !maimed.has(regionIdOf(row)));
   if ('address' in first)
@@ -287,7 +296,7 @@ function readPeers(rows: readonly Fields[], { extent, query }: Origin, into: Rea
       into,
     );
   }
-  // A list that is cut, or has a LIMIT, may end within its last Region.
+  // A list that is truncated, or has a LIMIT, may end in the middle of its last Region's rows.
   const isShort = mayEndEarly && endsShort(groups);
   if (isShort) complain(into, ['read.last-region', into.name, regions.pop()?.id ?? 0]);
   const sound = regions.filter(

@@ -6,9 +6,9 @@ import type { Fields, Json } from './json.ts';
 import { misread, misreadCell } from './reading.ts';
 import type { Reading, Region } from './reading.ts';
 
-/** By their numbers in `role`. */
+/** The names of peer roles, indexed by the number in a peer's `role` field. */
 const ROLES = ['voter', 'learner', 'incomingvoter', 'demotingvoter'];
-/** Far more than any cluster has; pairs of replicas are counted. */
+/** The most replicas accepted for one Region, far more than any cluster has. It is limited because pairs of replicas are counted. */
 export const PEERS_MAX = 64;
 const FORMS = formsOf({
   count: 'approximate_size approximate_keys written_bytes read_bytes version conf_ver down_seconds',
@@ -16,11 +16,11 @@ const FORMS = formsOf({
 const COUNTS = [...FORMS.keys()];
 const NONE: readonly number[] = [];
 
-/** One Region of PD, or of TiDB's list for a table. */
+/** Reads one Region from PD's output, or from TiDB's list of a table's Regions. */
 export function readRegion(element: Json, path: string, into: Reading): void {
   const region = regionOf(fieldsOf(element), path, into);
   if (region !== null) into.regions.push(region);
-  // Only in this mode do Regions report a state of their replication.
+  // Regions report a replication state only under DR auto-sync.
   if (
     numberOf(fieldsOf(fieldsOf(element)['replication_status'])['state_id']) &&
     into.placement.mode.size === 0
@@ -29,7 +29,7 @@ export function readRegion(element: Json, path: string, into: Reading): void {
   into.kinds.add('region');
 }
 
-/** As PD prints them, which spares a hundred thousand Regions the slower reading. */
+/** True if all counts are plain integers, as PD prints them. This fast path spares a hundred thousand Regions the slower `readCells`. */
 const hasPlainCounts = (fields: Fields): boolean =>
   COUNTS.every((name) => {
     const count = fields[name] ?? 0;
@@ -54,7 +54,7 @@ function regionOf(fields: Fields, path: string, into: Reading): Region | null {
   const parts = [fields, epoch, ...down];
   if (!parts.every(hasPlainCounts)) readCells(parts, FORMS, () => ['Region', id], into);
   const figure = (name: string): number => numberOf(fields[name]) ?? 0;
-  // PD leaves out the leader that it does not know, but never the epoch: without both, jq has picked some fields.
+  // PD omits an unknown leader, but never the epoch. If both are missing, jq has selected only some fields.
   const isExcerpt = Object.keys(epoch).length === 0 && !('leader' in fields);
   return {
     id,
@@ -74,7 +74,7 @@ function regionOf(fields: Fields, path: string, into: Reading): Region | null {
   };
 }
 
-/** Who leads, is silent and lags. What cannot be read is named, and the Region then lacks it. */
+/** Reads a Region's leader, down peers and pending peers. A field that cannot be parsed is reported, and marked in `lacks`. */
 function healthOf(
   fields: Fields,
   { id, voters }: Pick<Region, 'id' | 'voters'>,
@@ -100,7 +100,7 @@ function healthOf(
   return lacks.leader || lacks.health ? { leader, down, pending, lacks } : { leader, down, pending };
 }
 
-/** The start and the end, each null where it is masked; empty where both are left out. Null when one is damaged. */
+/** Returns a Region's start and end keys, each null if masked; empty if both are omitted. Returns null if a key is invalid. */
 function keysOf(fields: Fields, path: string, into: Reading): (string | null)[] | null {
   if (fields['start_key'] === undefined && fields['end_key'] === undefined) return [];
   const keys: (string | null)[] = [];
@@ -114,7 +114,7 @@ function keysOf(fields: Fields, path: string, into: Reading): (string | null)[] 
   return keys;
 }
 
-/** Where the text names no leader, the voters take turns. */
+/** Picks a voter by the Region's id, to serve as the leader if the text names none. */
 export const someVoter = (id: number, voters: readonly number[]): number => voters[id % voters.length] ?? 0;
 
 function roleOf(peer: Fields): string {

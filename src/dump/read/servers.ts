@@ -5,9 +5,9 @@ import type { Extent, Reading, Server, Store } from './reading.ts';
 import { elementOf, readStores } from './stores.ts';
 import { ELLIPSIS } from './table.ts';
 
-/** Where servers run and whether they answer: `tiup cluster display`, and `member` and `health` of pd-ctl. */
+/** Reads where servers run and whether they respond, from `tiup cluster display` and from pd-ctl's `member` and `health`. */
 
-/** Null for roles that hold no votes. */
+/** Builds a server from its role and address. Null for roles other than PD, TiKV and TiFlash, since those hold no Raft replicas. */
 export function serverOf(role: string, address: string, known: Partial<Server> = {}): Server | null {
   if (role !== 'pd' && role !== 'tikv' && role !== 'tiflash') return null;
   return {
@@ -36,22 +36,25 @@ interface Row {
   readonly status: string;
 }
 
-/** Flags add columns, and releases rename them. The first three stay, and the status follows the ports and the system. */
+/**
+ * Matches a row of `tiup cluster display`. Flags add columns and releases rename them, but the first three are fixed, and the status
+ * follows the ports and the operating system.
+ */
 const ROW =
   /^(\S+:\d+)\s+([a-z][\w-]*)(?: \(patched\))?\s+\S+\s+(?:\S+\s+)??(\d+(?:\/\d+)*)\s+(?:(?:linux|darwin)\/\S+\s+)?(Pending Offline|[A-Za-z][\w/|]*|-)(?:\s|$)/;
 const HEADER = /^ID\s+Role\s+Host\b/;
 const VERSION = /^(?:Cluster|tidb|tikv) version:\s+(\S+)/i;
-/** The rest of what tiup prints around its tables. */
+/** Matches the other lines that tiup prints around its tables. */
 const AROUND =
   /^(?:Cluster (?:type|kind|name)|(?:tidb|tikv) Cluster|Deploy user|SSH type|(?:Dashboard|Grafana) URLs?|TLS encryption|CA certificate|Client (?:private key|certificate)|Location labels|Nodes|Machine\s+Port\s+Store)\b|^-+(?:\s+-+)+$|can be pruned|tiup cluster prune/i;
-/** `display --labels`: a line with a machine, then one for each of its stores. */
+/** Matches a store's line in `display --labels`, which prints a line for a machine and then one for each of its stores. */
 const LABELLED = /^(\d+)\s+(\d+)\s+\w+\s+(\d+)\s+(\d+)\s+(\S+)\s+(\S+)\s+\{(.*)\}$/;
 
 export class DisplayReader {
   private rows: Row[] = [];
   private hasHeader = false;
   private hasGap = false;
-  /** Null outside of the table of labels. */
+  /** The current machine in the table of `display --labels`; null outside that table. */
   private machine: string | null = null;
   private readonly into: Reading;
   private readonly onGap: (at: number) => void;
@@ -61,7 +64,7 @@ export class DisplayReader {
     this.onGap = onGap;
   }
 
-  /** False when the line is not tiup's. */
+  /** Consumes a line of tiup's output. Returns false for any other line. */
   take(words: string, command: string, at: number): boolean {
     const [, address, role = '', ports = '', status = ''] = ROW.exec(words) ?? [];
     const total = /^Total nodes: *(\d+)/.exec(words)?.[1];
@@ -94,7 +97,7 @@ export class DisplayReader {
       key,
       value,
     }));
-    // Its status is Up also for a store that is down, and stores that are leaving are not listed.
+    // Ignore this table's status: it is Up even for a store that is down, and stores that are leaving are not listed.
     const address = `${this.machine}:${port}`;
     readStores(
       [elementOf({ id, address, leader_count, region_count, capacity, available, labels })],
@@ -119,7 +122,7 @@ export class DisplayReader {
     const isAll = total === rows.length;
     const isLikely =
       hasHeader || command.includes('grep') || rows.filter(({ role }) => role === 'tikv').length >= 3;
-    // Rows are sorted by role, so other roles on both sides show that all of PD is there.
+    // Rows are sorted by role, so if other roles come before and after, all PD members are listed.
     const isFramed = (hasHeader || rows[0]?.role !== 'pd') && rows.at(-1)?.role !== 'pd';
     const hasAllMembers = keeps('pd') && !isCut && (isAll || isFramed || command.includes('grep'));
     const extent = keeps('tikv') && !isCut ? extentOf(isAll, isLikely) : 'part';
@@ -141,7 +144,7 @@ function addRows(
   into: Reading,
 ): void {
   const members = rows.filter(({ role }) => role === 'pd');
-  // tiup asks PD about the stores. Where it gets no answer it says N/A, or Down (tiup: pkg/cluster/spec/tikv.go).
+  // tiup gets the stores' status from PD. If PD does not respond, tiup prints N/A or Down (tiup: pkg/cluster/spec/tikv.go).
   const isAsked =
     members.length === 0
       ? rows.some(({ role, status }) => role === 'tikv' && answers(status))
@@ -159,7 +162,7 @@ function addRows(
   into.kinds.add('servers');
 }
 
-/** N/A and other words tell no state. */
+/** Converts tiup's status to a store state; null for N/A and unknown words. */
 function stateIn(status: string): Store['state'] | null {
   if (/offline|leaving/i.test(status)) return 'Offline';
   if (/^tombstone/i.test(status)) return 'Tombstone';
@@ -168,7 +171,7 @@ function stateIn(status: string): Store['state'] | null {
   return /^(?:down|err|unhealthy|inactive|failed|unreachable)/i.test(status) ? 'Down' : null;
 }
 
-/** `display --format json`, `member` and `health`. False for other values. */
+/** Reads the JSON of `display --format json`, `member` or `health`. Returns false for any other value. */
 export function readServers(value: Json | undefined, isWhole: boolean, into: Reading): boolean {
   const { instances, cluster_meta: meta, members } = fieldsOf(value);
   const extent = isWhole ? 'all' : 'part';

@@ -6,9 +6,9 @@ import type { Fields, Json } from './json.ts';
 import { misread, STORE_STATES } from './reading.ts';
 import type { Reading, Store } from './reading.ts';
 
-/** Columns that people make of labels. */
+/** Column names that are read as store labels, because people select labels into such columns. */
 const LABEL_COLUMNS = ['zone', 'az', 'dc', 'rack', 'host', 'engine'];
-/** Without labels, TiFlash is known by its usual port. */
+/** Without labels, a TiFlash store is recognised by its default port. */
 const TIFLASH_ADDRESS = /:3930$/;
 
 export const STORE_FORMS = formsOf({
@@ -21,17 +21,18 @@ export const STORE_FORMS = formsOf({
   duration: 'uptime',
 });
 
-/** The elements of one answer to `store`; gives those that could be read. */
+/** Adds the elements of one `store` output to the reading, and returns the stores that could be parsed. */
 export function readStores(elements: readonly Json[], into: Reading): readonly Store[] {
   const read = elements.map(fieldsOf).flatMap((element, i) => {
     const store = readStore(element, `stores.${i}.store`, into);
-    // SQL prints times without their zone. They still tell which store is silent.
+    // SQL prints times without a time zone. Compared with each other, they still show which store is silent.
     const local = momentMs(`${textOf(fieldsOf(element['status'])['last_heartbeat_ts'])}Z`);
     return store === null ? [] : [{ store, ms: store.heartbeatMs ?? local }];
   });
   const newest = highest(read, ({ ms }) => ms ?? 0)?.ms ?? 0;
   for (const { store, ms } of read) {
-    // After its own restart, an older PD prints no heartbeat for a store that has sent none since (pd#712). Other states say so themselves.
+    // After a restart, an older PD prints no heartbeat for a store that has sent none since (pd#712). Only Offline needs this: the other
+    // states show the silence themselves.
     const isUnheard = ms === null && newest > 0 && store.state === 'Offline';
     into.stores.push({ ...store, silentMs: isUnheard ? Infinity : newest - (ms ?? newest) });
   }
@@ -39,7 +40,7 @@ export function readStores(elements: readonly Json[], into: Reading): readonly S
   return read.map(({ store }) => store);
 }
 
-/** A row of `TIKV_STORE_STATUS`, or what jq or grep left of a store, as an element of `store`. */
+/** Converts a row of `TIKV_STORE_STATUS`, or what jq or grep left of a store, to the shape of an element of pd-ctl's `store`. */
 export function elementOf(row: Fields): Fields {
   const given = 'labels' in row ? row['labels'] : row['label'];
   const columns = LABEL_COLUMNS.flatMap((key) =>
@@ -60,13 +61,13 @@ export function elementOf(row: Fields): Fields {
 }
 
 function stateOf({ state_name: name, state }: Fields): Store['state'] | undefined {
-  // The number 0 stands for Up, Disconnected and Down alike.
+  // The numeric state 0 covers Up, Disconnected and Down, so it gives no state.
   const numbered = ['', 'Offline', 'Tombstone'][numberOf(state) ?? -1];
   const named = textOf(name) || (numbered ?? textOf(state));
   return STORE_STATES.find((each) => each.toLowerCase() === named.toLowerCase());
 }
 
-/** A capacity without the free space would make the store look full. */
+/** Reads a store's disk. The capacity is dropped if the free space is missing, or the store would look full. */
 function diskOf(status: Fields): Pick<Store, 'capacity' | 'available' | 'used'> {
   const available = numberOf(status['available']);
   return {
@@ -84,7 +85,7 @@ export function readStore(element: Fields, path: string, into: Reading): Store |
   readCells([store, status], STORE_FORMS, () => ['store', id], into);
   const state = stateOf(store);
   const [address, version] = [textOf(store['address']), textOf(store['version'])];
-  // Up to v3, PD leaves out every figure that is 0. The weights show that its status is complete.
+  // Up to v3, PD omits every metric that is 0. If the weights are present, the status is complete, so a missing metric is 0.
   const omitsZeros =
     !element['isExcerpt'] &&
     'leader_weight' in status &&

@@ -1,24 +1,24 @@
 import type { Fields } from './json.ts';
 
-/** The result of a query as clients print and save it: between bars, with `\G`, as CSV, or with tabs or blanks. */
+/** The result of a SQL query as clients print or save it: between bars, with `\G`, as CSV, or separated by tabs or spaces. */
 export interface Table {
-  /** Where it begins in the text. */
+  /** The offset in the text at which the table begins. */
   readonly at: number;
   readonly rows: Fields[];
-  /** Where each row begins; empty with `\G`, which numbers them. */
+  /** The offset at which each row begins; empty for `\G` output, which numbers its rows. */
   readonly starts: number[];
-  /** Spreadsheets save so where the comma is the decimal mark. */
+  /** True if semicolons separate the cells, as in spreadsheets of locales where the comma is the decimal mark. */
   readonly hasSemicolons: boolean;
-  /** It has its bottom border or its count of rows, and no row is missing. */
+  /** True if the table has its bottom border or its row count, and no row is missing. */
   isClosed: boolean;
-  /** Where a row is cut or left out; −1: nowhere. */
+  /** The offset of the first truncated or omitted row; −1 if there is none. */
   gap: number;
-  /** Set where that is a row with another number of cells than the header. */
+  /** Set if the row at `gap` has a different number of cells than the header. */
   uneven?: { readonly cells: number; readonly columns: number };
   readonly columns: readonly string[];
 }
 
-/** One of them tells a header without bars from prose. */
+/** A header without bars must have one of these columns, which distinguishes it from prose. */
 const KEY_COLUMNS = ['store_id', 'region_id', 'address', 'instance', 'store_state_name'];
 const BORDER = /^(?:\+[-=+]+|[┌├└╞╒╘][^\p{L}\d]+)$/u;
 const UNDERLINE = /^[-=|:+\s]{3,}$/;
@@ -27,7 +27,7 @@ const RECORD = /^\*{3,}[ [\d.]+row[ \]]+\*{3,}$/;
 const FIELD = /^([\w.()* ]+?)\s*[:|](?: +(.*))?$/;
 export const ELLIPSIS = /^[|\s]*(?:\.{3,}|…+|。{3,})[|.\s]*$/;
 
-/** `p.STORE_ID`, `Store ID` and `storeId` are `store_id`. */
+/** Normalizes a column's name: `p.STORE_ID`, `Store ID` and `storeId` all become `store_id`. */
 export const columnName = (name: string): string =>
   name
     .replace(/\(MB\)$/i, '')
@@ -39,7 +39,7 @@ export const columnName = (name: string): string =>
 type Split = (line: string) => string[];
 
 const byBars: Split = (line) => line.trim().split(/[|│]/).slice(1, -1);
-/** Sizes, times and lists have blanks of their own. */
+/** Splits a row at spaces, except those inside sizes, times and lists. */
 const byBlanks: Split = (line) => line.match(/\[.*\]|[\d.,]+ [KMGTP]i?B|\d{4}-\d\d-\d\d \d\d:\S+|\S+/g) ?? [];
 
 function byDelimiter(delimiter: string): Split {
@@ -63,17 +63,17 @@ const isHeader = (names: readonly string[], split: Split): boolean =>
   names.every((name) => /^(?:[a-z][\w()*]{0,30})?$/.test(name)) &&
   (split !== byBlanks || 2 * names.filter((name) => name.includes('_')).length >= names.length);
 
-/** Each client has its own word for no value. `="1"` and `'1` keep a spreadsheet from changing a cell. */
+/** Returns a cell's text, or null for any client's spelling of NULL. Unwraps `="1"` and `'1`, which keep a spreadsheet from changing a cell. */
 function valueOf(cell: string): string | null {
   const text = cell.trim();
   if (/^(?:null|<null>|\(null\)|\\N)$/i.test(text)) return null;
   return /^[=']/.test(text) ? text.replace(/^="(.*)"$|^'(.*?)'?$/, '$1$2') : text;
 }
 
-/** Takes a text line by line, and hands on each table when it has ended. */
+/** Consumes a text line by line, and calls `onTable` at the end of each table. */
 export class TableReader {
   private table: Table | null = null;
-  /** Null: one line for each column. */
+  /** Splits a row of the current table into cells. Null for `\G` output, which has one line per column. */
   private split: Split | null = null;
   private readonly onTable: (table: Table) => void;
 
@@ -81,9 +81,9 @@ export class TableReader {
     this.onTable = onTable;
   }
 
-  /** False when the line is no part of a table. */
+  /** Consumes a line of a table. Returns false for any other line. */
   take(given: string, at: number): boolean {
-    // People keep results in comments, and quote them.
+    // Strip a leading `--` or `>`: people keep query results in SQL comments, and quote them.
     const line = given.replace(/^\s*(?:--|>) (?=\s*(?:[|+*\d]|\w+:))/, '');
     const words = line.trim();
     if (this.table !== null && this.goesOn(this.table, line, words, at)) return true;
@@ -151,7 +151,7 @@ export class TableReader {
     const words = line.trim();
     const cells = split(line);
     const isData = split === byBars ? /^[|│]/.test(words) : /^["\s]*\d/.test(words) || cells.length > 1;
-    // Words without a digit begin the next table, except right below the header, where they are units or remarks.
+    // A line without a digit begins the next table, except right below the header, where it holds units or remarks.
     const isRemark =
       table.rows.length === 0 && cells.length === columns.length && !isHeader(namesOf(cells), split);
     if (!isData || (!/\d/.test(words) && !isRemark && (table.isClosed || split !== byBars))) return false;
@@ -172,7 +172,7 @@ export class TableReader {
   }
 }
 
-/** A line of `\G`: a field, or the head of the next record. Record 1 begins another table. */
+/** Consumes a line of `\G` output: a field, or the heading of the next record. Record 1 begins another table. */
 function takeField(table: Table, words: string): boolean {
   if (RECORD.test(words)) return !/[ []1\./.test(words) && table.rows.push({}) > 0;
   const [, name, value = ''] = FIELD.exec(words) ?? [];
@@ -181,7 +181,7 @@ function takeField(table: Table, words: string): boolean {
   return name !== undefined;
 }
 
-/** Only the first gap is kept. */
+/** Records the offset of a missing row. Only a table's first gap is kept. */
 function markGap(table: Table, at: number): void {
   if (table.gap < 0) table.gap = at;
 }

@@ -21,22 +21,25 @@ import type { Table } from './table.ts';
 import { isFiller, isTyped, packingOf, unreadJson, unreadLine } from './unread.ts';
 import type { Unread } from './unread.ts';
 
-/** A quarter of a million Regions, as pd-ctl indents them. */
+/** The largest text that is read: enough for a quarter of a million Regions, as pd-ctl indents them. */
 export const TEXT_BYTES_MAX = 256 * 1_048_576;
 
-/** Longer than any command or log line; JSON is not read by lines. */
+/** The most characters examined in one line, more than any command or log line has. JSON is not read by lines, so it may be longer. */
 const LINE_MAX = 16_384;
 const JSON_BEGINS = /^[\s,]*(?=\{|\[\s*(?:$|["{\]])|"[\w-]+"\s*:)/;
 const COMMAND =
   /(?:^|[\s/»>])(?:stores?|regions?|config|schedulers?|operators?|hot|hotspot|changefeeds?|service-gc-safepoint)(?:$|[\s/?"'])/;
-/** Colours of a terminal, and characters without width. */
+/** Matches terminal colour codes and zero-width characters. */
 const INVISIBLE = /\p{Cc}\[[\d;]*[mK]|[\u200b\ufeff]/gu;
-/** Web pages and chat tools leave these for blanks. */
+/** Matches the Unicode spaces that web pages and chat tools substitute for plain ones. */
 const OTHER_SPACES = /[\u00a0\u2002-\u200a\u202f\u3000]/g;
 const QUERY_BEGINS = /(?:^|[>$#] *|(?:-\w*e|--execute)[ =]*["'])(?:select|show)(?:\s|$)/i;
 const QUERY_GOES_ON = /^(?:->|(?:from|where|and|or|on|join|left|inner|order|group|having|limit)\b)/i;
 
-/** Reads whatever a text holds: answers of pd-ctl, tiup and cdc, tables, layouts, log lines and await-trees, with prompts between them. */
+/**
+ * Parses a pasted text with any mix of the output of pd-ctl, tiup and cdc, tables, layouts, log lines and await-trees, with prompts between
+ * them.
+ */
 export function readText(name: string, pasted: string): Reading {
   const into = emptyReading(name);
   const packing = packingOf(pasted);
@@ -45,7 +48,7 @@ export function readText(name: string, pasted: string): Reading {
     .replaceAll(INVISIBLE, '')
     .replaceAll(OTHER_SPACES, ' ')
     .replaceAll(/\r(?!\n)/g, '\n');
-  // Forums curl every quote, also those around names, or leave them escaped.
+  // Forums turn all quotes into curly ones, even those around JSON names, or leave them HTML-escaped.
   if (/\[“|”:/.test(text)) text = text.replaceAll(/[“”]/g, '"');
   if (text.includes('&quot;:')) text = text.replaceAll('&quot;', '"');
   new Scanner(unwrapLogLines(text), into).scan();
@@ -61,16 +64,16 @@ class Scanner {
   private readonly display: DisplayReader;
   private command = '';
   private query = '';
-  /** The objects that jq has printed one after the other. */
+  /** The current sequence of objects that jq has printed one after another; null outside such a sequence. */
   private run: { kind: RecordKind; rows: Fields[]; command: string; hasGap: boolean } | null = null;
   private inTree = false;
   private isCut = false;
-  /** Where each kind of text that is not read stands first. */
+  /** The offset at which each unsupported kind of text first appears. */
   private readonly unread = new Map<Unread, number>();
   private readonly skipped = { count: 0, at: 0, words: '' };
-  /** Lines below a text that has been named belong to it. */
+  /** True inside an unsupported text that has been reported already, so that its further lines are skipped silently. */
   private inUnread = false;
-  /** The last line whose number was asked for, and where it begins: a table may ask for each of its rows. */
+  /** Caches the last line number that was computed, and that line's offset, since a table may ask for the line of each row. */
   private counted = { line: 1, from: 0 };
 
   constructor(text: string, into: Reading) {
@@ -94,7 +97,7 @@ class Scanner {
       complain(into, ['read.skipped', into.name, this.lineAt(skipped.at), skipped.words, skipped.count - 1]);
   }
 
-  /** Gives where the next thing begins; null: in the next line. */
+  /** Reads the line or block at `at`. Returns the offset at which to continue, or null to continue with the next line. */
   private block(line: string, at: number): number | null {
     const words = line.trim();
     const blanks = JSON_BEGINS.exec(line)?.[0].length;
@@ -131,7 +134,7 @@ class Scanner {
     else {
       const isCommand = isTyped(words);
       into.version = /ctl[:/]v(\d+\.\d+\.\d+)/.exec(words)?.[1] ?? into.version;
-      // tiup repeats the command, without the pipe behind it.
+      // tiup echoes the command without the pipe after it, so its echo must not replace the command.
       const isEcho = words.startsWith('Starting component') && this.command.includes('tiup');
       if ((COMMAND.test(words) || /\b(?:display|jq|grep)\b/.test(words)) && !isEcho) {
         this.endLists();
@@ -140,13 +143,13 @@ class Scanner {
       if (isCommand) this.inUnread = false;
       if (isCommand || isFiller(words) || this.inUnread || /tiup|rows? affected/i.test(words)) return;
       if (/\b(?:jq|grep|awk)\b/.test(this.command) && this.command !== words) this.refuse('excerpt', at);
-      // Only its first words: the rest may be a password.
+      // Quote only the first words of a skipped line: the rest may be a password.
       else if (skipped.count++ === 0)
         Object.assign(skipped, { at, words: /[\p{L}\d][\p{L}\d _.-]{0,30}/u.exec(words)?.[0].trim() });
     }
   }
 
-  /** A statement of SQL may take several lines. */
+  /** Consumes a line of a SQL statement, which may span several lines. Returns false for any other line. */
   private queryLine(words: string): boolean {
     const isOpen = this.query !== '' && !/;|\\G/.test(this.query) && this.query.length < LINE_MAX;
     const listsColumns = /(?:select|,)$/i.test(this.query);
@@ -190,7 +193,7 @@ class Scanner {
   private grep(words: string, at: number): number | null {
     const isMember = MEMBER.test(words);
     if (!isMember && !OPENER.test(words)) return null;
-    // What begins with an opening bracket may be JSON also below a grep, which has then kept its context.
+    // Text that begins with an opening bracket may be valid JSON even below a grep command, if grep has kept the context lines.
     const found = grepped(this.text, at, isMember && this.command.includes('grep'));
     if (found === null) return null;
     const kind = kindOf(found.rows.find((row) => kindOf(row) !== null) ?? {});
@@ -216,7 +219,7 @@ class Scanner {
     return found.end;
   }
 
-  /** Gives where the value ends. */
+  /** Reads the JSON value at `at`, and returns the offset at which it ends. */
   private json(at: number): number {
     const { into, command } = this;
     const before = into.regions.length;
@@ -228,7 +231,7 @@ class Scanner {
     const isWhole = (each: Json | undefined): boolean => reader.isWhole(each);
     if (reader.gap >= 0) this.cutAt(reader.gap);
     if (reader.gap >= 0 && this.run !== null) this.run.hasGap = true;
-    // A comma shows that it is an element of a list whose beginning is cut off.
+    // A comma after the value shows that it is an element of a list whose beginning is cut off.
     const isElement = this.text[at] === '"' || this.text[reader.at] === ',';
     if (!isElement && this.records(value, isWhole)) return reader.at;
     this.endLists();
@@ -247,14 +250,17 @@ class Scanner {
     return reader.at;
   }
 
-  /** Flat objects, alone or in a list; with jq in the command also whole stores. False for other values. */
+  /**
+   * Collects flat JSON objects, alone or in a list, as records; if the command uses jq, also nested stores. Returns false for any other
+   * value.
+   */
   private records(value: Json | undefined, isWhole: (value: Json | undefined) => boolean): boolean {
     const command = this.run?.command ?? this.command;
     const rows = (Array.isArray(value) ? value : [value]).filter(isWhole).map((each): Fields => {
       const { store, status, ...rest } = fieldsOf(each);
       const isNested = command.includes('jq') && typeof (store ?? status) === 'object';
       const fields = isNested ? { ...rest, ...fieldsOf(status), ...fieldsOf(store) } : fieldsOf(each);
-      // PD's own objects leave out the labels that a store does not have.
+      // In PD's own objects, missing `labels` mean that the store has none.
       const labels = 'git_hash' in fields || (isNested && store !== undefined) ? { labels: [] } : {};
       return {
         ...labels,
@@ -282,7 +288,7 @@ class Scanner {
     return true;
   }
 
-  /** Whether `read` recognises something, also of a kind that the text has had before. */
+  /** Calls `read`, and returns true if it recognises anything, even of a kind that was already seen in the text. */
   private recognises(read: () => void): boolean {
     const { kinds } = this.into;
     const before = [...kinds];
@@ -293,7 +299,7 @@ class Scanner {
     return isRead;
   }
 
-  /** Lists without brackets end with the next command or answer. */
+  /** Finishes the open lists that have no brackets, which end at the next command or output. */
   private endLists(): void {
     const { run, query } = this;
     this.display.end(this.command);
@@ -304,7 +310,7 @@ class Scanner {
     readRecords(run.kind, run.rows, { extent, query }, this.into);
   }
 
-  /** `Actor 7: …`, then indented lines that end with how long they have waited. */
+  /** Consumes a line of an await-tree: `Actor 7: …`, or an indented line that ends with its waiting time. Returns false for any other line. */
   private treeLine(line: string): boolean {
     const { actors, kinds } = this.into;
     const id = /^\s*Actor (\d+)(?::| \[)/.exec(line)?.[1];

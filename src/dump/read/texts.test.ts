@@ -8,7 +8,7 @@ import type { ImportedCluster } from '../cluster.ts';
 import { planOf } from '../plan/index.ts';
 import { answerTo, importedFrom, slowTableLine } from '../testing.ts';
 
-/** One cluster in every form in which operators hold it. Region 12 has two voters in the zone `quay`. */
+/** Tests one cluster in every format in which operators may paste it. Region 12 has two voters in the zone `quay`. */
 const ZONES = ['quay', 'quay', 'moor', 'glen'];
 const SKETCH = {
   stores: ZONES.map((zone, i) => ({ id: i + 1, labels: { zone } })),

@@ -1,7 +1,7 @@
 import { fieldsOf, listOf } from './json.ts';
 import type { Json } from './json.ts';
 
-/** What is pasted and not read, by kind, so that a refusal can say what to paste instead. */
+/** The kinds of pasted text that are recognised but not supported, so that the error can say what to paste instead. */
 export type Unread =
   | 'toml'
   | 'metrics'
@@ -40,7 +40,7 @@ export function unreadJson(value: Json | undefined, command: string): Unread {
   return /\b(?:jq|grep)\b/.test(command) ? 'excerpt' : 'json';
 }
 
-/** By the first bytes, as they are after decoding. */
+/** Detects a compressed or binary file from its first bytes, as they appear after decoding to text; undefined for plain text. */
 export function packingOf(text: string): 'gzip' | 'zip' | 'binary' | undefined {
   if (text.startsWith('\u001f\ufffd')) return 'gzip';
   if (text.startsWith('PK\u0003\u0004')) return 'zip';
@@ -52,7 +52,7 @@ export function packingOf(text: string): 'gzip' | 'zip' | 'binary' | undefined {
 const PROMPT = /^(?:»|>>?|[$%❯➜] |\S*(?:\[.*\]|[\w~/)\]])\s?[$#%>](?:\s|$)|MySQL \[.*\]>|PS \S+>)/;
 const TYPED =
   /^(?:sudo |watch )?(?:\S*\/)?(?:tiup|pd-ctl|tikv-ctl|cdc|curl|kubectl|mysql|cat|grep|jq|stores?|regions?|config|scheduler|operator|hot|member|health|service-gc-safepoint)(?:\s|$)/;
-/** Fences, comments, rules, what is left of JSON, and the chatter of clients. */
+/** Matches lines that carry no data: code fences, comments, horizontal rules, stray JSON punctuation, and the status messages of clients. */
 const FILLER =
   /^(?:$|```|~~~|#|-- |\/\/|[^\p{L}\d]+$|sep=.$|Starting component|Checking updates|Success!|Empty set|Query OK|Database changed|Bye$|Time: |% Total|Dload)/u;
 

@@ -1,8 +1,8 @@
-/** The warnings and errors of a log that answer no question of their own, counted by message. */
+/** Counts, by message, the warnings and errors in the logs that have no fact of their own. */
 
 export interface Warning {
   readonly isError: boolean;
-  /** With `N` for each number. */
+  /** The log message, with each number replaced by `N`. */
   readonly message: string;
   count: number;
   firstMs: number | null;
@@ -10,23 +10,26 @@ export interface Warning {
   readonly regions: Set<number>;
   readonly stores: Set<number>;
   readonly changefeeds: Set<string>;
-  /** Only codes: the text of an error may quote a sink or a row. */
+  /** The error codes in the lines. An error's text is not kept, because it may quote a sink's address or a row. */
   readonly codes: Set<string>;
 }
 
 interface Line {
   readonly level: string;
   readonly message: string;
-  /** The message with its error. */
+  /** The log message followed by its error field. */
   readonly said: string;
   readonly atMs: number | null;
   readonly fields: Readonly<Record<string, string>>;
 }
 
 const MESSAGE_MAX = 120;
-/** Where every message is another, the rest count as one. */
+/** The most distinct messages that are counted separately. All further messages count as one. */
 const MESSAGES_MAX = 1_000;
-/** `[CDC:ErrReachMaxTry]`, `[tikv:9005]`, `[PD:client:ErrClientGetTSO]`, MySQL's `Error 1062` and gRPC's `code = Unavailable`. */
+/**
+ * Matches an error code such as `[CDC:ErrReachMaxTry]`, `[tikv:9005]`, `[PD:client:ErrClientGetTSO]`, MySQL's `Error 1062` or gRPC's `code
+ * = Unavailable`.
+ */
 const CODE = /\[([A-Za-z]+:(?:[\w-]+:)?(?:Err\w+|\d{4}))\]|\b(Error \d{4})\b|\bcode = (\w+)/g;
 const REGION = /\b[Rr]egion[ _]?(?:[Ii][Dd])?[:= ] ?(\d{1,15})\b/g;
 
@@ -53,7 +56,7 @@ export function countWarning({ level, message, said, atMs, fields }: Line, into:
   addSubjects(warning, said, fields);
 }
 
-/** The Regions, stores, changefeeds and error codes that a line names. */
+/** Adds to a warning the Regions, stores, changefeeds and error codes that one log line names. */
 function addSubjects(warning: Warning, said: string, fields: Line['fields']): void {
   const { regionid, changefeed, errcode, storeid = '' } = fields;
   for (const id of regionid === undefined ? [...said.matchAll(REGION)].map((found) => found[1]) : [regionid])
@@ -65,7 +68,7 @@ function addSubjects(warning: Warning, said: string, fields: Line['fields']): vo
     warning.codes.add(ofTidb ?? ofMysql ?? ofGrpc);
 }
 
-/** Without what differs from line to line, and without addresses, which may carry a password. */
+/** Normalizes a log message: replaces numbers and ids, which differ from line to line, and addresses, which may contain a password. */
 function plainMessage(message: string): string {
   const plain = message
     .slice(0, 4 * MESSAGE_MAX)

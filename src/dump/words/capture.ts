@@ -5,7 +5,7 @@ import { n, regions } from './grammar.ts';
 
 const changefeed = (id: string): string => (id === '?' ? 'The changefeed' : `Changefeed \`${id}\``);
 
-/** Who holds checkpoints, garbage collection and barriers back. */
+/** English sentences on what holds back checkpoints, garbage collection and barriers. */
 export const captureWords = {
   'lag.stage': (table: string, ms: number, stage: string, addsMs: number) =>
     `Table ${table} is ${span(ms)} behind. The ${stage} adds ${span(addsMs)}.`,

@@ -3,7 +3,7 @@ import { bytes, dollars, num, size, span } from './figures.ts';
 import type { Ids } from './figures.ts';
 import { does, have, n, regions, stores } from './grammar.ts';
 
-/** `60 replicas (12 GiB) and 20 leaders`, as far as the figures are known. */
+/** Formats a store's contents as `60 replicas (12 GiB) and 20 leaders`, leaving out the unknown values. */
 const held = (replicas: number | null, mib: number | null, leaders: number | null): string =>
   [
     replicas !== null && n(replicas, 'replica') + (mib === null ? '' : ` (${size(mib)})`),
@@ -12,7 +12,7 @@ const held = (replicas: number | null, mib: number | null, leaders: number | nul
     .filter(Boolean)
     .join(' and ');
 
-/** Stores and Regions: what is broken, what would be, and what crosses zones. */
+/** English sentences on stores and Regions: what is broken, what a loss would break, and the traffic between zones. */
 export const clusterWords = {
   'all.healthy': (count: number) =>
     `Every Region has a leader and enough voters, and no replica is down or lags (${num(count)} checked).`,

@@ -1,10 +1,10 @@
 import { num, some } from './figures.ts';
 import type { Ids } from './figures.ts';
 
-/** `1 Region`, `1,200 Regions`. */
+/** Formats a count with its noun, such as `1 Region` or `1,200 Regions`. */
 export const n = (count: number, noun: string): string => `${num(count)} ${noun}${count === 1 ? '' : 's'}`;
 
-/** `1 Region stops`, `no Region stops`, `2 Regions stop`. */
+/** Formats a count with its noun and a verb that agrees: `1 Region stops`, `no Region stops`, `2 Regions stop`. */
 export const does = (count: number, noun: string, verb: string): string =>
   count > 1 ? `${n(count, noun)} ${verb}` : `${count === 0 ? 'no' : 1} ${noun} ${verb}s`;
 

@@ -8,7 +8,10 @@ import { planWords } from './plan.ts';
 import { schedulingWords } from './scheduling.ts';
 import { textWords } from './texts.ts';
 
-/** Commands and settings stand in backquotes. A sentence named `all.…` speaks of all Regions, and needs all of them. */
+/**
+ * All English sentences about imported clusters, by id. Commands and settings are in backquotes. A sentence named `all.…` is about all
+ * Regions, and requires the complete list.
+ */
 export const english = {
   ...textWords,
   ...planWords,
@@ -23,7 +26,7 @@ export const english = {
 
 export type Words = typeof english;
 
-/** The name of a sentence and what it speaks of, as the engine's statements are. */
+/** A sentence's id followed by its parameters, like the engine's statements. */
 export type Sentence = {
   [K in keyof Words]: Words[K] extends (...about: infer P) => string ? readonly [K, ...P] : readonly [K];
 }[keyof Words];

@@ -29,7 +29,7 @@ function places(unit: Unit, at: Ids): string {
   return `${num(at.length)} ${unit === 'entry' ? 'entries' : `${unit}s`} (${some(at)}): `;
 }
 
-/** Texts that are not read, and what is assumed where a text has only a part. */
+/** English sentences on unsupported texts, and on what is assumed if a text is incomplete. */
 export const inputWords = {
   'topic.layout': 'The layout',
   'topic.listed': 'The Regions in the texts',

@@ -6,7 +6,7 @@ import { have, n, regions, stores } from './grammar.ts';
 const changefeed = (id: string): string => (id === '?' ? 'A changefeed' : `Changefeed \`${id}\``);
 const table = (id: string): string => (id === '' ? 'a table' : `table ${id}`);
 
-/** What log lines say, and how old they are. */
+/** English sentences on what log lines report, and on how old they are. */
 export const logWords = {
   'topic.warnings': 'Other warnings and errors in the logs',
   'log.count': (count: number, isError: boolean, message: string) =>

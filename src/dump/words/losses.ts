@@ -8,7 +8,7 @@ function outcome(least: number, most: number): string {
 }
 const anyOf = (count: number): string => (count === 1 ? 'one store dies' : 'two stores die');
 
-/** Machines, PD's members, losses without counts, and single Regions. */
+/** English sentences on the loss of machines and PD's members, on losses when counts are unknown, and on single Regions. */
 export const lossWords = {
   'all.any-machine': 'Some stores share a machine, but any one machine may die: no Region stops for it.',
   'loss.machine': (machine: string, ids: Ids, stop: number, isAll: boolean) =>

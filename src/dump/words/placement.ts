@@ -6,7 +6,7 @@ const PASTE = 'Paste `pd-ctl config placement-rules show`.';
 const andOthers = (target: string, others: number): string =>
   `\`${target}\`${others === 0 ? '' : ` and ${n(others, 'other')}`}`;
 
-/** What a rule asks for, as in `3 voters for all keys, at most one in each zone`. */
+/** Describes what a placement rule asks for, such as `3 voters for all keys, at most one in each zone`. */
 function demandOf(count: number, role: string, where: string, level: string, isEverywhere: boolean): string {
   const keys = isEverywhere ? 'all keys' : 'a range of keys';
   const constraints = where === '' ? '' : `, on stores with \`${where}\``;
@@ -14,7 +14,7 @@ function demandOf(count: number, role: string, where: string, level: string, isE
   return `${n(count, role)} for ${keys}${constraints}${isolation}`;
 }
 
-/** Placement rules, DR auto-sync and store limits. */
+/** English sentences on placement rules, DR auto-sync and store limits. */
 export const placementWords = {
   'topic.placement': 'Placement rules and replication',
   'rules.withheld':

@@ -12,7 +12,7 @@ function demanded(key: string, op: string, values: string): string {
   return `${op === 'exists' ? 'a' : 'no'} label \`${key}\``;
 }
 
-/** What a planned change would do, and what is wrong with the text that describes it. */
+/** English sentences on what a planned change would do, and on errors in the text that describes the change. */
 export const planWords = {
   'topic.plan': 'The planned change',
 

@@ -2,7 +2,7 @@ import { bytes, num, share, size, span } from './figures.ts';
 import type { Ids } from './figures.ts';
 import { n, regions, stores } from './grammar.ts';
 
-/** What PD does with leaders, hot spots and small Regions, and why not. */
+/** English sentences on how PD schedules leaders, hot spots and small Regions, and on what prevents it. */
 export const schedulingWords = {
   'leaders.evicted': (ids: Ids) => `\`evict-leader-scheduler\` keeps leaders off ${stores(ids)}.`,
   'leaders.remove': (id: number) =>

@@ -3,7 +3,7 @@ import { num, size } from './figures.ts';
 import type { Ids } from './figures.ts';
 import { n, regions, stores } from './grammar.ts';
 
-/** What was read, what is missing, and what a simulation makes of it. */
+/** English sentences on what was read, what is missing, and how a simulation differs from the real cluster. */
 export const textWords = {
   'topic.broken': 'Health now',
   'topic.offline': 'Stores that are leaving',

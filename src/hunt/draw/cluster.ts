@@ -8,7 +8,7 @@ import type { Plot } from './plots.ts';
 
 export const ZONES = ['az-1', 'az-2', 'az-3'] as const;
 
-/** In the order of the store, where all raw keys come before all tables. */
+/** The candidate split keys for each kind of data, in key order: all raw keys sort before all tables. */
 const BOUNDARIES = {
   raw: ['c', 'g', 'k', 'n', 'r', 't', 'w'],
   bank: ['t1_r0', 't1_r2', 't1_r4', 't1_r7'],
@@ -16,7 +16,7 @@ const BOUNDARIES = {
   tables: ['t3_r0', 't3_r6', 't998_r0'],
 } as const;
 
-/** Stores, Regions, PD and clients. */
+/** Draws a random cluster's stores, Regions, PD and clients. */
 export function drawCluster({ data }: Plot, rng: Rng): Partial<ClusterSpec> {
   const count = pick([3, 3, 4, 4, 5, 6], rng);
   const replicas = count >= 5 && rng.chance(1, 2) ? 5 : pick([3, 3, 3, 3, 3, 3, 3, 1], rng);

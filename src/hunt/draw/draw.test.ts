@@ -25,7 +25,7 @@ interface Schema {
   readonly type?: string;
 }
 
-/** Each field that a document can have as `path`, and each value of a choice or flag as `path=value`. */
+/** Lists each field that a document can have as `path`, and each value of a choice or flag as `path=value`. */
 function possible(schema: Schema, path: string): string[] {
   const values = schema.type === 'boolean' ? [true] : (schema.enum ?? [schema.const ?? []].flat());
   return [
@@ -44,7 +44,7 @@ function present(value: unknown, path: string): string[] {
   return [path, ...Object.entries(value).flatMap(([name, each]) => present(each, `${path}.${name}`))];
 }
 
-/** What is never drawn, with all that lies below it, and why. */
+/** The fields of a document that are never drawn, including their subfields, each with the reason. */
 const LEFT_OUT: Readonly<Record<string, string>> = {
   '.$schema': 'for editors',
   '.beats': 'captions',

@@ -10,13 +10,14 @@ import { drawChurn, drawEnding } from './script.ts';
 import { drawLimits, withDrawnConfig, withHistoryKept, withRoomForBursts } from './settings.ts';
 import { drawTargets } from './targets.ts';
 
-/** The nemesis keeps to the first half, and its longest trouble takes twenty seconds. */
+/** The length of a random scenario. The nemesis acts only in the first half, and its longest fault lasts twenty seconds. */
 const UNTIL_US = 42 * US_PER_S;
 
-/** A scenario for the nemesis, from independent choices (Groce et al., "Swarm Testing", ISSTA 2012). */
+/** Draws a random scenario for the nemesis from independent choices (Groce et al., "Swarm Testing", ISSTA 2012). */
 export function drawScenario(plot: Plot, rng: Rng): ScenarioDoc {
   const limits = drawLimits(rng.fork('limits'));
-  // A capture that wakes up after its lease has run out does harm in the real system too (tiflow#9440).
+  // Turn fencing on if the target is a cluster: without it, a capture that wakes up after its lease has expired does harm, as in the real
+  // system (tiflow#9440).
   const isFenced = plot.target === 'cluster' || plot.target === 'both-ways';
   const scenario = scenarioOf({
     id: `drawn-${plot.name}`,

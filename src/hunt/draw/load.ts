@@ -17,7 +17,10 @@ import { ZONES } from './cluster.ts';
 import { maybe } from './maybe.ts';
 import type { Plot } from './plots.ts';
 
-/** The load has no end of its own: the nemesis ends it with the trouble, and varies the pace of `mixed` and `bank`. */
+/**
+ * Draws the workloads of a plot. They have no end time: the nemesis ends them when its faults end, and varies the pace of `mixed` and
+ * `bank`.
+ */
 export function drawWorkloads(plot: Plot, rng: Rng): readonly WorkloadSpec[] {
   return [...writers(plot, rng), ...readers(plot, rng.fork('readers'))];
 }
@@ -27,7 +30,7 @@ function writers({ data, target }: Plot, rng: Rng): WorkloadSpec[] {
     if (kind === 'raw') return rawKeys(rng);
     if (kind === 'lists') return [lists(rng)];
     if (kind === 'tables') return [journal(rng)];
-    // The cost of views grows with every row.
+    // Keep the load small for materialized views, whose cost grows with every row.
     if (target === 'views') return [{ ...bank(rng), threads: 1, accounts: 5, thinkUs: 200 * US_PER_MS }];
     if (target !== 'both-ways') return [bank(rng)];
     const half = { ...bank(rng), accounts: 5 };
@@ -35,7 +38,10 @@ function writers({ data, target }: Plot, rng: Rng): WorkloadSpec[] {
   });
 }
 
-/** A switchover is refused with readers, who would stay behind. */
+/**
+ * Draws the read workloads of a plot. A plot with a switchover gets none: a switchover is refused if there are readers, since they would
+ * stay behind.
+ */
 function readers({ data, target, ending }: Plot, rng: Rng): ReadsWorkload[] {
   if (!data.includes('bank') || target === 'views' || ending === 'switchover' || rng.chance(2, 3)) return [];
   return ['one', 'other'].slice(0, rng.between(1, 2)).map((id) => {
@@ -53,7 +59,7 @@ function readers({ data, target, ending }: Plot, rng: Rng): ReadsWorkload[] {
 
 const thinkUs = (rng: Rng): number => pick([40, 80, 160], rng) * US_PER_MS;
 
-/** A short time to live lets readers resolve the locks of transactions that are only slow. */
+/** Draws the locking options of a workload. A short lock TTL lets readers resolve the locks of transactions that are only slow. */
 const locking = (rng: Rng) => ({
   lockTtlMs: pick([20, 100, 300, 500], rng),
   asyncCommit: rng.chance(1, 3),

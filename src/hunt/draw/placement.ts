@@ -4,7 +4,10 @@ import type { ClusterSpec, PlacementSpec } from '../../scenario/document/documen
 import { pick } from '../chance.ts';
 import { maybe } from './maybe.ts';
 
-/** The default rule, and for some of the keys a group of rules in its place: a leader in one zone, followers, and perhaps a learner. */
+/**
+ * Draws placement rules: the default rule, and a group that overrides it for some keys with a leader in a given zone, followers, and
+ * perhaps a learner.
+ */
 export function drawRules({ replicas, stores, splitKeys }: ClusterSpec, rng: Rng): PlacementSpec {
   const bound = splitKeys.length === 0 ? {} : { [pick(['startKey', 'endKey'], rng)]: pick(splitKeys, rng) };
   const own = { group: 'app', ...bound, locationLabels: ['zone'] };

@@ -1,9 +1,15 @@
 import type { GroupId } from '../../scenario/library/catalogue.ts';
 
-/** What is written, where it goes, and how the run ends. These depend on each other, so they are drawn together. */
+/**
+ * The outline of a random scenario: what is written, where it is replicated to, and how the run ends. These depend on each other, so they
+ * are chosen together.
+ */
 export interface Plot {
   readonly name: string;
-  /** `raw`: keys of RawKV. `bank`: transactions on accounts. `tables`: also other tables, and schema changes. */
+  /**
+   * The kinds of data that are written. `raw`: keys of RawKV. `bank`: transactions on accounts. `tables`: also other tables, and schema
+   * changes.
+   */
   readonly data: readonly ('raw' | 'bank' | 'lists' | 'tables')[];
   readonly target:
     | 'none'
@@ -16,11 +22,11 @@ export interface Plot {
     | 'views'
     | 'blackhole';
   readonly ending?: 'switchover' | 'restore' | 'undo' | 'flashback' | 'redo';
-  /** The topics of the rules that can matter in it, besides those of Raft and Regions. */
+  /** The topics of the rules that can matter in this plot, besides those of Raft and Regions. */
   readonly topics: readonly GroupId[];
 }
 
-/** Trials take them in turn, so that even a short hunt has them all. */
+/** All outlines of random scenarios. Trials use them in turn, so that even a short hunt covers them all. */
 export const PLOTS: readonly [Plot, ...Plot[]] = [
   { name: 'raw-to-cluster', data: ['raw'], target: 'cluster', topics: ['timestamps', 'capture', 'zones'] },
   { name: 'bank-to-cluster', data: ['bank'], target: 'cluster', topics: ['txn', 'capture', 'zones'] },
@@ -62,7 +68,7 @@ export const PLOTS: readonly [Plot, ...Plot[]] = [
   { name: 'lists-to-nowhere', data: ['raw', 'lists'], target: 'blackhole', topics: ['timestamps', 'txn'] },
 ];
 
-/** Those in which rules of these topics can matter; all where none stands out. */
+/** Returns the plots in which rules of these topics can matter; all plots if none matches. */
 export function plotsFor(topics: readonly GroupId[]): readonly Plot[] {
   const fitting = PLOTS.filter((plot) => plot.topics.some((topic) => topics.includes(topic)));
   return fitting.length === 0 ? PLOTS : fitting;

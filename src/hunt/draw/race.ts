@@ -8,20 +8,20 @@ import { race } from '../incidents/race.ts';
 import { ZONES } from './cluster.ts';
 import { drawLimits, withDrawnConfig } from './settings.ts';
 
-/** The cluster has elected its leaders by then. */
+/** When a race begins. The cluster has elected its leaders by then. */
 const FROM_US = 600 * US_PER_MS;
-/** A trial ends when it has recovered. Only a hang takes this long. */
+/** The time limit of a race. A trial ends when the cluster has recovered, so only a hang takes this long. */
 const UNTIL_US = 80 * US_PER_S;
 
-/** Just enough writes for the log of every Region to grow. */
+/** A workload with just enough writes for the log of every Region to grow. */
 const LIGHT_LOAD = {
   ...{ ...DEFAULT_RANGES, kind: 'ranges', id: 'keys', threads: 4, thinkUs: 150 * US_PER_MS, valueBytes: 16 },
   ranges: ['a', 'k', 'x'].map((from) => ({ from, puts: 4, gets: 1 })),
 } as const satisfies WorkloadSpec;
 
 /**
- * A race of Region operations and faults in the smallest cluster that can have one. Some states of a replica take three or four events in
- * one place. A full scenario seldom has them, and costs as much as a dozen of these.
+ * Draws a race of Region operations and faults, in the smallest cluster that can have one. Some states of a replica need three or four
+ * events in one place. A full scenario seldom has those, and costs as much as a dozen races.
  */
 export function drawRace(rng: Rng): ScenarioDoc {
   const replicas = pick([3, 3, 3, 5], rng);
@@ -32,7 +32,7 @@ export function drawRace(rng: Rng): ScenarioDoc {
     shows:
       'Operations on neighbouring Regions overlap with each other and with faults, all chosen by chance.',
     cluster: {
-      // Only Regions on the same stores can merge.
+      // Every store gets every Region, because only Regions on the same stores can merge.
       stores: Array.from({ length: replicas }, (_, i) => ({ az: ZONES[i % ZONES.length] ?? ZONES[0] })),
       replicas,
       splitKeys: pick([['m'], ['m'], ['i', 'r']], rng),
@@ -45,7 +45,7 @@ export function drawRace(rng: Rng): ScenarioDoc {
   const { config, ...drawn } = withDrawnConfig(calm, rng);
   return {
     ...drawn,
-    // With a short log, a replica that was away comes back by a snapshot.
+    // With a short Raft log, a replica that was away has to catch up by a snapshot.
     config: { ...config, raft: { ...config.raft, logGcCountLimit: pick([3, 6, 1_000], rng) } },
     workload: [{ ...LIGHT_LOAD, endAtUs }],
     commands: [...commands, { at: endAtUs, do: 'expectRecovery' }],

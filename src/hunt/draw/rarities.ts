@@ -9,7 +9,10 @@ import type { Plot } from './plots.ts';
 
 type Rarity = (cluster: ClusterSpec, plot: Plot, rng: Rng) => Partial<ClusterSpec>;
 
-/** A recovery, views and the way back need their changefeed from the start to the end. */
+/**
+ * Returns a rare variation that alters the changefeeds. It skips plots with a recovery, views or two-way replication, which need their
+ * changefeed from start to end.
+ */
 function ofChangefeed(draw: (rng: Rng) => Partial<ChangefeedSpec>): Rarity {
   return ({ changefeeds }, { ending, target }, rng) =>
     ending !== undefined || target === 'views' || target === 'both-ways'
@@ -19,7 +22,7 @@ function ofChangefeed(draw: (rng: Rng) => Partial<ChangefeedSpec>): Rarity {
 
 const RARITIES: readonly Rarity[] = [
   (cluster, _, rng) => ({ placement: drawRules(cluster, rng) }),
-  // A rolling upgrade from one generation of the resolved ts to the other.
+  // Stores with mixed generations of the resolved ts, as during a rolling upgrade.
   ({ stores }, _, rng) => ({
     stores: stores.map((store) => ({ ...store, rawResolvedTs: pick(RAW_RESOLVED_TS, rng) })),
   }),
@@ -34,7 +37,7 @@ const RARITIES: readonly Rarity[] = [
 
 const ONE_IN = 10;
 
-/** Adds what few clusters have and what fits only some: each is kept if the document stays valid. */
+/** Randomly adds rare features that fit only some clusters. Each is kept only if the scenario stays valid. */
 export function withRarities(scenario: ScenarioDoc, plot: Plot, rng: Rng): ScenarioDoc {
   return RARITIES.reduce((before, rarity) => {
     if (!rng.chance(1, ONE_IN)) return before;

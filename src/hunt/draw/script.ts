@@ -7,7 +7,10 @@ import type { Plot } from './plots.ts';
 
 const BACKUP = 's3://backup/a';
 
-/** The steps of the plot's ending. The nemesis waits for each before the next, so only the first time matters much. */
+/**
+ * Draws the commands of a plot's ending. The nemesis waits for each command to finish before the next, so only the first one's time matters
+ * much.
+ */
 export function drawEnding({ ending }: Plot, rng: Rng): readonly ScenarioCommand[] {
   const at = rng.between(2_500, 5_000) * US_PER_MS;
   const then = at + rng.between(1, 800) * US_PER_MS;
@@ -25,7 +28,7 @@ export function drawEnding({ ending }: Plot, rng: Rng): readonly ScenarioCommand
   ];
 }
 
-/** Steady splits, merges and transfers, beside the nemesis's own. */
+/** Draws periodic splits, merges and leader transfers, in addition to those of the nemesis. */
 export function drawChurn(rng: Rng): readonly ChurnSpec[] {
   if (!rng.chance(1, 4)) return [];
   return (['split', 'merge', 'transfer'] as const)

@@ -10,7 +10,7 @@ import { strained } from '../strain.ts';
 
 type Changefeed = ScenarioDoc['cluster']['changefeeds'][number];
 
-/** The life time of versions that is left of one second, beside a second changefeed that is created so. */
+/** Returns the GC life time that `withHistoryKept` leaves of one second, if a second changefeed is created as `creation` says. */
 function lifeTimeWith(creation: Partial<Changefeed>): number {
   const story = must(libraryDoc('first-light'), 'the story');
   const first = { ...must(story.cluster.changefeeds[0], 'its changefeed'), atUs: 0 };

@@ -11,7 +11,7 @@ import { pick } from '../chance.ts';
 
 type Groups<T> = Record<string, Readonly<Record<string, T>>>;
 
-/** Values that give a guarantee up, each with the story that shows how. A hunt with all rules on would only find them again. */
+/** The values of settings that give up a guarantee, each with the story that shows how. A hunt with all rules on would only rediscover them. */
 export const KNOWN_HOLES: Readonly<Record<string, string>> = {
   'causalTs.flushOn=leader': 'h2-flush-too-late',
   'causalTs.flushOn=candidate': 'h3-flush-too-early',
@@ -19,14 +19,17 @@ export const KNOWN_HOLES: Readonly<Record<string, string>> = {
   'raft.checkQuorum=false': 'deaf-leader',
 };
 
-/** Values that turn a rule round, which is no safer than switching it off. TiKV has none of them. Each with what then goes wrong. */
+/**
+ * The values of settings that reverse a rule, each with what then goes wrong. That is no safer than switching the rule off, and TiKV has
+ * none of these values.
+ */
 const UNSOUND: Readonly<Record<string, string>> = {
   'cdc.checkLeader=beforeMinTs': 'a store may be deposed between the answers and its choice of a timestamp',
 };
 
 export const NEVER_DRAWN = { ...KNOWN_HOLES, ...UNSOUND };
 
-/** Numbers that are safe only in their ratio to each other, or that set the pace of the whole trial. */
+/** The numeric settings that are never randomized: they are safe only in their ratio to each other, or set the pace of the whole trial. */
 export const FIXED: readonly string[] = [
   'raft.tickUs',
   'raft.electionTicks',
@@ -38,9 +41,12 @@ const ALL = Object.entries(SETTINGS as Groups<Setting<unknown>>).flatMap(([group
   Object.entries(settings).map(([name, { kind }]) => ({ group, name, kind, path: `${group}.${name}` })),
 );
 
-/** Features that the usual settings leave off, or that a short run never reaches. Each is drawn in one of so many cases. */
+/**
+ * Settings for features that the defaults leave off, or that a short run never reaches. Each entry is applied with a probability of one in
+ * `oneIn`.
+ */
 const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<unknown>])[] = [
-  // Garbage collection.
+  // Garbage collection that runs within a short trial.
   [
     2,
     (rng) => ({
@@ -49,18 +55,18 @@ const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<un
         gcRunIntervalUs: pick([250, 500], rng) * US_PER_MS,
       },
       store: { gcPollUs: 250 * US_PER_MS },
-      // Otherwise a changefeed would hold the safe point at its start for a minute, which is longer than a trial.
+      // Update the service safe point often, or a changefeed would hold it at its start for a minute, which is longer than a trial.
       ticdc: { gcUpdateUs: 250 * US_PER_MS },
     }),
   ],
-  // Splits by size and by load.
+  // Thresholds low enough for splits by size and by load.
   [
     8,
     (rng) => ({
       store: { regionSplitBytes: pick([4_000, 16_000], rng), loadSplitQps: pick([30, 3_000], rng) },
     }),
   ],
-  // Quotas that fill.
+  // Memory quotas small enough to fill up.
   [
     3,
     (rng) => ({
@@ -77,13 +83,13 @@ const FEATURES: readonly (readonly [oneIn: number, draw: (rng: Rng) => Groups<un
       ticdc: { memoryQuotaBytes: pick([8_000, 64_000], rng), sinkBatchEntries: pick([1, 2, 7], rng) },
     }),
   ],
-  // Few timestamps in the cache.
+  // Small batches, so that a store's cache holds few timestamps.
   [8, (rng) => ({ causalTs: { batchMin: pick([1, 7], rng), batchMax: pick([7, 100], rng) } })],
-  // Even a short cut breaks its connections.
+  // A tiny backlog, so that even a short network cut breaks its connections.
   [2, (rng) => ({ net: { backlogMessages: pick([0, 0, 2], rng) } })],
 ];
 
-/** Every setting takes part by its kind, so a new one needs no edit here. */
+/** Draws random settings. Each setting is varied according to its kind, so a new setting needs no edit here. */
 function drawConfig(rng: Rng): SystemConfig {
   const config = { ...WATCHABLE_CONFIG } as Groups<unknown>;
   const set = (group: string, values: Readonly<Record<string, unknown>>) => {
@@ -111,7 +117,10 @@ function drawConfig(rng: Rng): SystemConfig {
 
 const ATTEMPTS_MAX = 20;
 
-/** Settings are drawn one by one, and some do not go together: it draws again until the scenario is valid. */
+/**
+ * Returns the scenario with random settings. Some independently drawn settings conflict, so the draw is repeated until the scenario is
+ * valid.
+ */
 export function withDrawnConfig(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   for (let attempt = 0; ; attempt++) {
     const drawn = { ...scenario, config: drawConfig(rng.fork(`settings/${attempt}`)) };
@@ -119,7 +128,10 @@ export function withDrawnConfig(scenario: ScenarioDoc, rng: Rng): ScenarioDoc {
   }
 }
 
-/** A changefeed that is created late begins at the start of the run, and TiCDC too refuses it if garbage collection has passed that. */
+/**
+ * Restores the default GC life time if a changefeed is created late. Such a changefeed starts from the beginning of the run, and is
+ * refused, as in TiCDC, if garbage collection has passed that.
+ */
 export function withHistoryKept(scenario: ScenarioDoc): ScenarioDoc {
   const { cluster, config } = scenario;
   if (cluster.changefeeds.every(({ atUs, after }) => atUs === 0 && after === undefined)) return scenario;
@@ -128,8 +140,8 @@ export function withHistoryKept(scenario: ScenarioDoc): ScenarioDoc {
 }
 
 /**
- * A store fetches as many timestamps as it has used lately. With a tiny minimum, the second cluster would refuse the burst with which a
- * sink begins, each time that the changefeed starts over.
+ * Restores the default sizes of timestamp batches if there is a downstream cluster. A store fetches as many timestamps as it has used
+ * lately, so with a tiny minimum the downstream cluster would refuse the sink's initial burst each time that the changefeed restarts.
  */
 export function withRoomForBursts(scenario: ScenarioDoc): ScenarioDoc {
   const { cluster, config } = scenario;
@@ -138,7 +150,7 @@ export function withRoomForBursts(scenario: ScenarioDoc): ScenarioDoc {
   return { ...scenario, config: { ...config, causalTs: { ...config.causalTs, batchMin, batchMax } } };
 }
 
-/** Most trials lower about a third of the limits (BUGGIFY in Zhou et al., "FoundationDB", SIGMOD 2021). */
+/** Draws lowered server limits. Most trials lower about a third of the limits (BUGGIFY in Zhou et al., "FoundationDB", SIGMOD 2021). */
 export function drawLimits(rng: Rng): LoweredLimits | null {
   if (rng.chance(1, 4)) return null;
   const lowered = LIMIT_IDS.flatMap((id) => {

@@ -10,13 +10,13 @@ import { ZONES } from './cluster.ts';
 import { maybe } from './maybe.ts';
 import type { Plot } from './plots.ts';
 
-/** Captures, changefeeds, and what they write to. */
+/** Draws a cluster's captures and changefeeds, and the targets that they write to. */
 export function drawTargets(plot: Plot, rng: Rng): Partial<ClusterSpec> {
   const { data, target, ending } = plot;
   if (target === 'none') return { captures: [], recovery: null, changefeeds: [] };
   const hasSecond = target === 'cluster' || target === 'both-ways';
   const first = drawChangefeed(plot, rng);
-  // Into another system, since a second writer of the same keys forfeits the guarantees.
+  // A second changefeed writes to another system, since two writers of the same keys would forfeit the guarantees.
   const second = ending === undefined && target !== 'both-ways' && rng.chance(1, 8);
   return {
     captures: ZONES.slice(0, pick([1, 2, 2, 3], rng)).map((az) => ({ az })),
@@ -34,13 +34,13 @@ function drawSecondCluster({ data }: Plot, rng: Rng): ClusterSpec['recovery'] {
   const stores = pick([1, 1, 1, 3], rng);
   return {
     ...{ stores, replicas: stores, az: 'dr' },
-    // A recovery cannot go back to a syncpoint whose versions are gone.
+    // Keep old versions long: a recovery cannot go back to a syncpoint whose versions are gone.
     gcLifeTimeUs: 600 * US_PER_S,
     ...maybe(2, rng, { splitKeys: [data.includes('bank') ? 't1_r3' : 'm'] }),
   };
 }
 
-/** Most formats carry only tables. */
+/** Returns a changefeed's key range. Most sink formats carry only tables, so raw keys are excluded for those. */
 function rangeOf({ data, target }: Plot): Pick<ChangefeedSpec, 'startKey' | 'endKey'> {
   const takesRawKeys = ['cluster', 'open', 'blackhole'].includes(target);
   return {
@@ -56,7 +56,7 @@ function drawChangefeed(plot: Plot, rng: Rng): ChangefeedSpec {
   const isLate = ending === undefined && !['views', 'both-ways'].includes(target) && rng.chance(1, 5);
   return {
     ...{ id: 'cf-1', ...rangeOf(plot), spans: canSplit ? pick([1, 2, 3], rng) : 1 },
-    // It then begins with a scan of all that has been written.
+    // A changefeed that is created late begins with a scan of all that has been written.
     atUs: isLate ? rng.between(300, 900) * US_PER_MS : 0,
     ...(sink !== null && { sink }),
     ...(canSplit && data.includes('bank') && maybe(3, rng, { splitKeys: ['t1_r3'] })),
@@ -86,7 +86,7 @@ function drawPrecautions({ data, target, ending }: Plot, rng: Rng): Precautions 
   };
 }
 
-/** Null for the second cluster. */
+/** Draws a sink URI for the plot's target. Null if the target is the downstream cluster, or there is none. */
 function drawSink({ target }: Plot, rng: Rng): string | null {
   const some = (...parameters: string[]): string[] => parameters.filter(() => rng.chance(1, 3));
   const partitions = `partition-num=${pick([1, 2, 3], rng)}`;

@@ -4,7 +4,7 @@ import { parseSinkUri, serverOf } from '../../model/sink-uri.ts';
 import { octave, pick } from '../chance.ts';
 import type { Place } from './place.ts';
 
-/** Something that is wrong from `begin` until `end`. */
+/** A temporary fault: the actions that begin it, and those that end it. */
 export interface Hindrance {
   readonly begin: readonly Action[];
   readonly end: readonly Action[];
@@ -25,7 +25,7 @@ function capturesOf({ scenario }: Place): ProcessId[] {
   return scenario.cluster.captures.map((_, i) => captureProcess(i));
 }
 
-/** Pairs of a process and a service that it asks. */
+/** Returns pairs of a process and a service to which it sends requests. */
 function serviceLinks(place: Place): (readonly [ProcessId, ProcessId])[] {
   const { changefeeds, recovery, etcd, pd } = place.scenario.cluster;
   const store = storeProcess(place.victim);
@@ -42,13 +42,13 @@ function serviceLinks(place: Place): (readonly [ProcessId, ProcessId])[] {
   if (etcd !== null || pd.otherAzs.length > 0) links.push(['pd-1', 'etcd-1']);
   const captures = capturesOf(place);
   if (captures.length === 0) return links;
-  // The first capture is the first owner.
+  // Favour the first capture, which is the initial owner.
   const capture = pick(['capture-a', pick(captures, place.rng)], place.rng);
   const peers = captures.filter((each) => each !== capture).slice(0, 1);
   return [...links, ...['etcd-1', store, ...peers, ...targets].map((to) => [capture, to] as const)];
 }
 
-/** No capture is paused: that one writes after its lease is a known hole. */
+/** Kills or pauses a process. A capture is never paused, because its writing after its lease has expired is a known hole. */
 const outage: Draw = (place) => {
   const { rng, victim } = place;
   const store = storeProcess(victim);
@@ -58,14 +58,14 @@ const outage: Draw = (place) => {
     : { begin: [{ do: 'kill', process }], end: [{ do: 'restart', process }] };
 };
 
-/** A store loses the other stores. */
+/** Cuts one store off from all other stores. */
 const isolation: Draw = ({ victim, stores }) =>
   faults(
     'cut-link',
     stores.flatMap((to) => (to === victim ? [] : { from: storeProcess(victim), to: storeProcess(to) })),
   );
 
-/** Requests that are slow in one direction still arrive after their sender has given them up. */
+/** Slows a link to a service in one direction, so that requests still arrive after their sender has given up on them. */
 const slowService: Draw = (place, lastsUs) => {
   const [from, to] = pick(serviceLinks(place), place.rng);
   const addUs = pick([lastsUs, lastsUs >> 1, lastsUs >> 3], place.rng);
@@ -83,7 +83,7 @@ const slowPeer: Draw = ({ victim, stores, rng }) => {
   return faults('slow-link', [{ from: from ?? '', to: to ?? '', ways, addUs: octave(125, 5, rng) }]);
 };
 
-/** A worker stands still on one store or on all others, for the Region, its neighbour, or all. */
+/** Stalls a worker on the victim store or on all other stores, for the Region, its neighbour, or all Regions. */
 const stalledWorker: Draw = (place) => {
   const { region, victim, stores, rng } = place;
   const ofCaptures = capturesOf(place).length === 0 ? [] : ['cdc', 'scan'];

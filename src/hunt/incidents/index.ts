@@ -9,13 +9,13 @@ import { drawHindrance } from './hindrances.ts';
 import { drawOperation, ofRegions } from './operations.ts';
 import { drawPlace, type Place } from './place.ts';
 
-/** Commands whose times count from the first. */
+/** Draws the commands of an incident, with times relative to the first command. */
 type Incident = (place: Place) => readonly ScenarioCommand[];
 
-/** A check of liveness speaks only after several timeouts. */
+/** The longest that a fault lasts in an incident. A liveness check reports only after several timeouts. */
 const LONGEST_US = 20 * US_PER_S;
 
-/** The first at `from`, and the others `gapUs` apart. */
+/** Turns actions into commands: the first at `from`, and the others `gapUs` apart. */
 function timed(actions: readonly Action[], from: SimTime, gapUs = 0): ScenarioCommand[] {
   return actions.map((action, i) => ({ at: from + i * gapUs, ...action }));
 }
@@ -30,7 +30,7 @@ const operationAlone: Incident = (place) => timed(drawOperation(place), 0, octav
 const hindranceAlone: Incident = (place) =>
   hindrance(place, pick([LONGEST_US, octave(2_000, 2, place.rng)], place.rng));
 
-/** One or two operations while something is wrong. Their last step may come after the healing. */
+/** Draws one or two operations during a fault. Their last step may come after the fault has healed. */
 const hinderedOperations: Incident = (place) => {
   const { rng } = place;
   const lastsUs = octave(1_000, 3, rng);
@@ -42,15 +42,15 @@ const hinderedOperations: Incident = (place) => {
 
 const INCIDENTS = [operationAlone, hindranceAlone, ...Array<Incident>(4).fill(hinderedOperations)];
 
-/** One thing that happens to a cluster, drawn from its document alone. */
+/** Draws one incident for a cluster from its scenario alone: an operation, a fault, or operations during a fault. */
 export function incident(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
   return pick(INCIDENTS, rng)(drawPlace(scenario, rng));
 }
 
-/** Hindrances are drawn until one concerns the process. */
+/** The most attempts to draw a fault that affects a given process. */
 const DRAWS_MAX = 30;
 
-/** What may take the place of a script's operation, or of a hindrance with its end. Empty for any other command. */
+/** Draws a replacement for a script's operation on a Region, or for a fault and its end. Empty for any other command. */
 export function insteadOf(
   unit: readonly ScenarioCommand[],
   scenario: ScenarioDoc,
@@ -73,7 +73,7 @@ export function insteadOf(
   return [];
 }
 
-/** Those that a command hinders. */
+/** Returns the processes that a command kills, pauses or injects a fault into. */
 function processesOf(command: ScenarioCommand): readonly string[] {
   if (command.do === 'kill' || command.do === 'pause') return [command.process];
   if (command.do !== 'fault') return [];

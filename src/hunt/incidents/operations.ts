@@ -15,7 +15,7 @@ export function ofRegions({ scenario, region, leader, victim, stores, rng }: Pla
   const others = stores.filter((store) => store !== leader);
   const other = victim === leader ? pick(others.length > 0 ? others : stores, rng) : victim;
   const neighbour = region === 1 ? 2 : region - 1;
-  // A split takes the next number.
+  // The Region that a split creates gets the next free id.
   const child = scenario.cluster.splitKeys.length + 2;
   const transfer = (id: number, store: number): Action => ({ do: 'transferLeader', region: id, store });
   const split: Action = { do: 'splitRegion', region, ...(rng.chance(1, 2) && { key: pick(KEYS, rng) }) };
@@ -30,12 +30,12 @@ export function ofRegions({ scenario, region, leader, victim, stores, rng }: Pla
     [split, transfer(child, other)],
     [merge],
     [merge, pick([split, remove], rng)],
-    // The replica comes back by a snapshot.
+    // Remove a replica and add it again, so that it is restored from a snapshot.
     [remove, { do: 'addPeer', region, store: other }, transfer(region, other)],
   ];
 }
 
-/** A stand-in takes the store's replicas, and gives them to a new store on the same machine. */
+/** Returns an operation that replaces a store: a temporary store takes its replicas, and hands them to a new store on the same machine. */
 function ofStores({ scenario, region, leader, stores }: Place): Operation[] {
   const az = scenario.cluster.stores[leader - 1]?.az ?? '';
   const standIn = stores.length + 1;
@@ -50,7 +50,7 @@ function ofStores({ scenario, region, leader, stores }: Place): Operation[] {
   ];
 }
 
-/** Requests that no workload sends. A batch may name a key twice. */
+/** Returns client requests that no workload sends. A batch may name a key twice. */
 function ofClients({ rng }: Place): Operation[] {
   const keys = [1, 2, 3, 4].map(() => pick(KEYS, rng));
   const pairs = keys.map((key, i) => `${key}=v${i}`).join();
@@ -85,7 +85,7 @@ function ofChangefeeds({ scenario: { cluster }, rng }: Place): Operation[] {
   ];
 }
 
-/** A schema change, and what makes the owner take it up again. */
+/** Returns operations that make a schema change, followed by another one or by something that makes the owner take the change up again. */
 function ofTables(place: Place): Operation[] {
   const { scenario, rng } = place;
   const { tables = [] } = scenario.cluster;
@@ -109,7 +109,10 @@ function ofReaders({ scenario, rng }: Place): Operation[] {
   );
 }
 
-/** A transaction holds rows through a change of Regions, and another one wants the first of them. */
+/**
+ * Returns operations in which one transaction holds locks on rows, perhaps across a change of Regions, while another transaction wants the
+ * first of those rows.
+ */
 function ofTransactions(place: Place): Operation[] {
   const { scenario, rng } = place;
   const bank = firstBank(scenario);
@@ -138,7 +141,7 @@ function ofTransactions(place: Place): Operation[] {
 
 const LISTS = [ofRegions, ofStores, ofClients, ofChangefeeds, ofTables, ofTables, ofReaders, ofTransactions];
 
-/** One of those that the document's cluster has something for. */
+/** Draws one of the operations that apply to the scenario's cluster. */
 export function drawOperation(place: Place): Operation {
   return pick(
     LISTS.flatMap((list) => list(place)),

@@ -3,19 +3,19 @@ import type { RegionId, StoreId } from '../../model/ids.ts';
 import type { ScenarioDoc } from '../../scenario/document/document.ts';
 import { pick } from '../chance.ts';
 
-/** Where an incident happens. Most failures need two or three things in one place. */
+/** The Region and stores that an incident affects. Most failures need two or three events in the same place. */
 export interface Place {
   readonly scenario: ScenarioDoc;
   readonly region: RegionId;
-  /** The store that is likely to lead the Region. A wrong guess makes a command impossible, and no more. */
+  /** The store that is likely to lead the Region. A wrong guess only makes a command impossible. */
   readonly leader: StoreId;
-  /** The store that is hindered: the leader, or another one. */
+  /** The store that faults are injected into: the leader, or another store. */
   readonly victim: StoreId;
   readonly stores: readonly StoreId[];
   readonly rng: Rng;
 }
 
-/** The victim is one of the `preferred` processes, if there is a store among them. */
+/** Draws the Region and stores for an incident. The victim is one of the `preferred` processes, if any of those is a store. */
 export function drawPlace(
   scenario: ScenarioDoc,
   rng: Rng,
@@ -23,7 +23,7 @@ export function drawPlace(
   preferred: readonly string[] = [],
 ): Place {
   const stores = scenario.cluster.stores.map((_, i) => i + 1);
-  // Regions are numbered from 1, and their first leaders are dealt to the stores in turn.
+  // Regions are numbered from 1, and their initial leaders are assigned to the stores round-robin.
   const leader = 1 + ((region - 1) % stores.length);
   const named = stores.filter((store) => preferred.includes(`store-${store}`));
   const victim = pick(named.length > 0 ? named : [leader, pick(stores, rng)], rng);

@@ -9,8 +9,8 @@ import { ofRegions } from './operations.ts';
 import { drawPlace, type Place } from './place.ts';
 
 /**
- * Operations on neighbouring Regions while up to three faults overlap. Times count from the first command, and the last one leaves
- * everything healed. The script is drawn without running it, so some of its commands will be impossible.
+ * Draws operations on neighbouring Regions while up to three faults overlap. Times count from the first command, and after the last one
+ * everything is healed. The script is drawn without running it, so some of its commands will be impossible.
  */
 export function race(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[] {
   const lastsUs = octave(500, 2, rng);
@@ -24,7 +24,7 @@ export function race(scenario: ScenarioDoc, rng: Rng): readonly ScenarioCommand[
   ]);
 }
 
-/** `name` keeps the ids of overlapping faults apart. */
+/** Draws the commands that begin and end one fault. `name` makes the ids of overlapping faults unique. */
 function fault(place: Place, name: string, at: SimTime, lastsUs: number): ScenarioCommand[] {
   const { begin, end } = drawHindrance(place, lastsUs);
   const named = (action: Action): Action =>
@@ -35,7 +35,10 @@ function fault(place: Place, name: string, at: SimTime, lastsUs: number): Scenar
   ];
 }
 
-/** PD runs one operator on a Region at a time, so most steps first cancel the one that the stores may still be working on. */
+/**
+ * Draws the commands of one operation on a Region. PD runs one operator per Region at a time, so most steps first cancel the operator that
+ * the stores may still be working on.
+ */
 function operation(place: Place, from: SimTime): ScenarioCommand[] {
   const { rng } = place;
   const gapUs = octave(10, 5, rng);
@@ -47,7 +50,7 @@ function operation(place: Place, from: SimTime): ScenarioCommand[] {
   });
 }
 
-/** Every store has every Region, so a replica can only move to a new one. */
+/** Returns the actions that move a replica to a newly added store. In a race every store has every Region, so there is no other target. */
 function moveToNewStore({ scenario, region, victim, stores }: Place): readonly Action[] {
   return [
     { do: 'addStore', az: scenario.cluster.stores[victim - 1]?.az ?? '' },
