@@ -60,7 +60,7 @@ export function createApi(page: Page, ready: Promise<true>, opener: Opener): Raf
   return checkedApi(api);
 }
 
-/** Opening a run and moving through it. */
+/** The API calls that open a run and move its playhead. */
 function playingCalls(page: Page, order: CallOrder, opener: Opener) {
   const { controller, store } = page;
   return {
@@ -111,7 +111,7 @@ function playingCalls(page: Page, order: CallOrder, opener: Opener) {
         if (!read.ok) return read;
         const { playUntil } = await import('./presenting.ts');
         release();
-        // A Your turn plays in its frame, but measures no outcome.
+        // A lesson's Your turn can play inside the lesson's frame, but no outcome is measured there.
         if (read.value === 'outcome' || !isReadersTurn(store.getState())) showEverything(store);
         const met = await playUntil(page, read.value);
         if (!met.ok) return met;
@@ -131,7 +131,7 @@ function playingCalls(page: Page, order: CallOrder, opener: Opener) {
   } satisfies Partial<RaftideApi>;
 }
 
-/** Acting on the run, and changing what was done to it. */
+/** The API calls that add, edit and undo the run's commands. */
 function editingCalls(page: Page, order: CallOrder) {
   const { controller, store } = page;
   return {
@@ -182,10 +182,10 @@ function editingCalls(page: Page, order: CallOrder) {
   } satisfies Partial<RaftideApi>;
 }
 
-/** What the page shows, and what it knows. */
+/** The API calls that read the page's state or change what it shows. */
 function lookingCalls(page: Page, order: CallOrder) {
   const { controller, store, engine } = page;
-  /** Scripts poll these reads. So they never hold up a pause, and they answer while a run up to a condition goes on. */
+  /** Wraps a read that scripts poll. Such a read never delays a pause, and it answers even while `runUntil` is in progress. */
   const peek = <T>(read: () => T) =>
     order.next(async (release) => {
       release();
@@ -233,7 +233,7 @@ function lookingCalls(page: Page, order: CallOrder) {
   } satisfies Partial<RaftideApi>;
 }
 
-/** Selecting a range of the chart, and reading its table. */
+/** The API calls that select a time range of the chart and read its table. */
 function rangeCalls({ controller, store, engine }: Page, order: CallOrder) {
   const table = async () => {
     await controller.idle();
@@ -283,7 +283,7 @@ function readGoal(goal: Parameters<RaftideApi['playUntil']>[0]): Result<RunCondi
   return isTime ? readTime(goal) : parseCondition(goal);
 }
 
-/** Microseconds from a number of seconds, or from a text with a unit. */
+/** Parses a number of seconds, or a text with a unit, into microseconds. */
 function readTime(at: string | number): Result<number> {
   const us = typeof at === 'number' ? Math.round(at * 1e6) : parseDuration(at);
   return us === null || !Number.isFinite(us) || us < 0
@@ -291,7 +291,10 @@ function readTime(at: string | number): Result<number> {
     : { ok: true, value: us };
 }
 
-/** The page adds `continueRun` and test writes by itself. A program counts on the places of its own commands, so it does not see those. */
+/**
+ * Returns the commands that a script sees. The page adds `continueRun` and test writes by itself; they are left out because a script relies
+ * on the indexes of its own commands.
+ */
 function listedOf(commands: Commands): Commands {
   return commands.filter((command) => !isContinuation(command) && !isTestWrite(command, commands));
 }

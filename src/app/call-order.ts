@@ -11,8 +11,8 @@ export class CallOrder {
   }
 
   /**
-   * Later calls wait until this one ends or calls `release`. They start at its next `await`, so a long call releases them just
-   * before it makes its request, and a pause can then interrupt it.
+   * Queues a call. Later calls wait until this one ends or calls `release`. They start at its next `await`, so a long call releases them
+   * just before it makes its request, and a pause can then interrupt it.
    */
   next<T>(call: (release: () => void) => Promise<T> | T): Promise<T> {
     const before = this.last;
@@ -21,7 +21,7 @@ export class CallOrder {
     });
   }
 
-  /** The same for a call that depends on the run and its moment, and so also waits for a seek or a load to arrive. */
+  /** Like `next`, but also waits until a pending seek or load has finished. For calls that depend on the run and its playhead. */
   onArrival<T>(call: (release: () => void) => Promise<T> | T): Promise<T> {
     return this.next((release) => this.settled().then(() => call(release)));
   }

@@ -11,7 +11,7 @@ const NAMES: readonly Name[] = [
   ...(['play', 'step', 'select', 'inspect', 'pause'] as const),
 ];
 
-/** The checks around a page that only notes what reaches it. */
+/** Wraps the argument checks around a fake API that only records the calls that reach it. */
 function bench() {
   const reached: unknown[][] = [];
   const noting =

@@ -20,7 +20,7 @@ import { parseDuration } from '../model/time.ts';
 import { LIMITS } from '../scenario/document/limits.ts';
 import { SELECTION } from '../scenario/link/viewpoint.ts';
 
-/** `api` with its arguments checked. A bad one never reaches the page, where it could end the simulator. */
+/** Wraps `api` with argument checks. A bad argument never reaches the page, where it could crash the simulator. */
 export function checkedApi(api: RaftideApi): RaftideApi {
   return {
     ...api,
@@ -36,7 +36,7 @@ export function checkedApi(api: RaftideApi): RaftideApi {
         ifGood(commandOrNull('command', command), (good) => api.edit(index, good)),
       ),
     selectRange: (range) => ifGood(rangeOrNull('range', range), (good) => api.selectRange(good)),
-    // These have no `Result`, so they reject.
+    // The calls below return no `Result`, so a bad argument rejects their promise.
     play: async (rate) => await api.play(orThrow(playRate('rate', rate)) ?? undefined),
     step: async (what) => await api.step(orThrow(stepKind('what', what))),
     stepClock: async (ms) => await api.stepClock(orThrow(clockStep('ms', ms))),
@@ -52,7 +52,7 @@ async function ifGood<T, Value>(
   return argument.ok ? await call(argument.value) : argument;
 }
 
-/** What it holds is checked by the parser that the call loads. */
+/** Accepts any string or object. The contents are checked later, by the parser that the call loads. */
 const textOrObject = (expected: string) =>
   expecting<string | object>(expected, (input) =>
     typeof input === 'string' || (typeof input === 'object' && input !== null) ? input : undefined,
@@ -61,7 +61,7 @@ const textOrObject = (expected: string) =>
 const runSpec = textOrObject('the id of a story, a link, or a scenario document');
 const actionSpec = textOrObject('an action such as "kill process=store-1", or the same as an object');
 
-/** Unlike in the package, a bare number is seconds. */
+/** Accepts a time. A bare number means seconds here, unlike in the npm package. */
 const seconds = expecting<string | number>('seconds or a time such as "12.5s"', (input) => {
   if (typeof input === 'string') return parseDuration(input) === null ? undefined : input;
   return typeof input === 'number' && input >= 0 && input < Infinity ? input : undefined;
@@ -97,7 +97,7 @@ const optionalFlag = expecting('true or false', (input = false) =>
 );
 const wantedRange = objectOf({ from: seconds, to: seconds, zoom: optionalFlag });
 
-/** Only null clears the range. */
+/** Accepts a time range, or null to clear the selected range. A missing argument is an error. */
 const rangeOrNull: Shape<WantedRange | null> = (name, input) =>
   input === null ? ok(null) : wantedRange(name, input);
 
@@ -105,7 +105,7 @@ const selectionOrNull = expecting('something like region:3, or null', (input) =>
   input === null || (typeof input === 'string' && SELECTION.test(input)) ? input : undefined,
 );
 
-/** A text that names nothing is answered with null. */
+/** Accepts any string, because `inspect` returns null for a reference that names nothing. */
 const anyRef = expecting('something like region:3', (input) =>
   typeof input === 'string' ? input : undefined,
 );
@@ -118,7 +118,7 @@ const SHOWN: Readonly<Record<keyof Showing, true>> = {
   rate: true,
 };
 
-/** Only the names of its fields: `show` checks their values. */
+/** Checks only the field names of the argument of `show`, which checks the values itself. */
 const showing: Shape<Showing> = (name, input) => {
   const given = someObject(name, input);
   if (!given.ok) return given;

@@ -23,12 +23,12 @@ export async function showCrash(error: unknown, page: Page, base: string): Promi
     keyframeAt,
   };
   store.setState({ phase: 'crashed', crash, pendingSeek: null });
-  // The worker may be gone; what it last knew cannot be asked any more.
+  // Making the full link needs the worker, which may have crashed. The short link above then stays.
   const link = await page.link().catch(() => null);
   if (link?.ok === true) store.setState({ crash: { ...crash, link: link.value } });
 }
 
-/** A fresh worker with the screen and the run as they last stood, at the newest keyframe before the crash. */
+/** Recovers from a crash: starts a new worker and reopens the last screen and run, at the newest keyframe before the crash. */
 export async function restart(
   engine: EngineClient,
   store: UiStore,
@@ -38,7 +38,7 @@ export async function restart(
   const state = store.getState();
   const { commands, cursor, crash, selection } = state;
   const scenario = opener.isAddressLoaded && state.scenario !== null ? { ...state.scenario, commands } : null;
-  // A browser does not fetch a module again that has failed once.
+  // A browser does not retry a module whose fetch has failed, so the page must be reloaded.
   if (crash?.trouble === 'unfetched' || !(await engine.restart()).ok) {
     reloadWith(scenario && { scenario, at: Math.floor(cursor), ...chosenIn(state), ...clicksOf(state) });
     return;
@@ -50,7 +50,7 @@ export async function restart(
     ...clicksOf({ ...state, commands: run.scenario.commands }),
   };
   store.setState({ crash: null });
-  // The screen, the selection or a choice may be what crashed, and would do so again.
+  // After a bug, the screen, selection and view choices are not restored: one of them may have caused the crash.
   if (crash?.trouble === 'bug') await opener.open({ ...run, viewpoint });
   else
     await address.open(() =>

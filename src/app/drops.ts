@@ -1,6 +1,6 @@
 import type { Page } from '../ui/state/page.ts';
 
-/** Files may be dropped anywhere on the page. */
+/** Lets the user drop files anywhere on the page to open them. */
 export function watchDrops(page: Page): void {
   const { store } = page;
   const carriesFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true;

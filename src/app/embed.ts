@@ -29,7 +29,7 @@ export interface EmbedOptions {
   readonly theme: Theme | null;
 }
 
-/** Null when the address does not ask for it, or asks for a version that this page does not speak. */
+/** Reads the embed options from the URL's query. Returns null if embedding is not requested, or its version is not supported. */
 export function embedOptions(search: string): EmbedOptions | null {
   const query = new URLSearchParams(search);
   if (query.get('embed') !== 'v1') return null;
@@ -64,7 +64,7 @@ const CALLS = [
 
 const EVENT_EVERY_MS = 100;
 
-/** A message of the parent before it is checked. */
+/** A message from the parent page, before validation. */
 type Message = Partial<Readonly<Record<'raftide' | 'id' | 'call' | 'with', unknown>>>;
 
 interface Call {
@@ -72,7 +72,10 @@ interface Call {
   readonly parameters: readonly unknown[];
 }
 
-/** Answers the page around this one, and tells it where the run stands. A page that forwards to another release must not say PONG. */
+/**
+ * Answers the parent page's calls and sends it `moment` events. PONG waits for `staying`, because a page that redirects to another release
+ * must not send it.
+ */
 export function listenToParent(api: RaftideApi, store: UiStore, staying: Promise<void>): void {
   const { parent } = window;
   window.addEventListener('message', (event: MessageEvent<unknown>) => {
@@ -84,7 +87,7 @@ export function listenToParent(api: RaftideApi, store: UiStore, staying: Promise
   tellMoments(store, parent);
 }
 
-/** What a message comes to; never a throw. */
+/** Runs the call in a parent page's message and returns the reply, with a value or an error. Never throws. */
 export async function answer(api: RaftideApi, message: Message): Promise<object> {
   const id = message.id ?? null;
   const call = readCall(message);
@@ -99,8 +102,8 @@ export async function answer(api: RaftideApi, message: Message): Promise<object>
 }
 
 /**
- * Every message with the field `raftide` is answered, except for answers and events. A page outside a frame is its own parent, and a
- * parent may pass them on: answering those would never end.
+ * True if a message needs a reply: it has the field `raftide`, and is neither a reply nor an event. A page outside a frame is its own
+ * parent, and a parent may echo messages, so replying to those two kinds would loop forever.
  */
 export function asks(data: unknown): data is Message {
   if (typeof data !== 'object' || data === null || !('raftide' in data)) return false;

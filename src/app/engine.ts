@@ -4,24 +4,24 @@ import { Spares } from '../worker/spares.ts';
 
 declare global {
   interface Window {
-    /** The worker that the built `index.html` has started (scripts/early-worker.mjs), until it is taken. */
+    /** The worker that the built `index.html` has started early (scripts/early-worker.mjs). Deleted once the page takes it over. */
     raftideEarlyWorker?: { readonly worker: Worker; readonly events: readonly Event[] };
   }
 }
 
-/** Starts the engine in its worker: the only place of the page that does. */
+/** Starts the engine in a worker. No other code of the page does this. */
 export function startEngine(onCrash: (error: string) => void): EngineClient {
   return createEngineClient({ startWorker: () => takeEarlyWorker() ?? startWorker(), onCrash });
 }
 
-/** A spare's borrower learns of a crash from the call that fails. */
+/** Lends a spare engine. It has no crash handler: the borrower learns of a crash from the call that fails. */
 export const startSpareEngine = new Spares(() => startEngine(() => undefined)).lend;
 
 function startWorker(): WorkerPort {
   try {
     return new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module', name: 'engine' });
   } catch {
-    // A browser may refuse a worker at once. The client hears of it as of one whose script did not load.
+    // A browser may refuse to create a worker. Report that to the client as an `error` event, like a script that failed to load.
     const { port1: refused } = new MessageChannel();
     setTimeout(() => refused.dispatchEvent(new Event('error')));
     return Object.assign(refused, { terminate: () => refused.close() });
@@ -32,9 +32,9 @@ function takeEarlyWorker(): Worker | null {
   if (window.raftideEarlyWorker === undefined) return null;
   const { worker, events } = window.raftideEarlyWorker;
   delete window.raftideEarlyWorker;
-  // Both were set by the early script.
+  // The early script in `index.html` set both handlers.
   Object.assign(worker, { onmessage: null, onerror: null });
-  // The caller adds its listeners first.
+  // Replay the buffered events in a microtask, after the caller has added its listeners.
   queueMicrotask(() => {
     for (const event of events) worker.dispatchEvent(event);
   });

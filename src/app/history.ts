@@ -7,27 +7,27 @@ import type { UiState, UiStore } from '../ui/state/store.ts';
 import { lessonAddress } from '../ui/state/viewpoint.ts';
 import { samePlain } from '../base/same.ts';
 
-/** A seek by dragging moves the playhead many times a second, and browsers limit how often the address may change. */
+/** Debounce for writing the URL: dragging moves the playhead many times a second, and browsers limit how often the URL may change. */
 const SETTLE_MS = 250;
 
-/** What a run's link says of the screen in front of it. */
+/** The viewpoint fields that a run's link gets while the builder or a hunt is shown in front of the run. */
 const OPENS: Partial<Record<Screen['kind'], Partial<Viewpoint>>> = {
   builder: { opens: 'edit' },
   hunt: { opens: 'hunt' },
 };
 
-/** The screens that Back and Forward move between. A broken rule is shown within its run or step. */
+/** Returns a screen's kind for the browser history. The screen of a broken rule counts as part of its run or step. */
 function kindOf({ kind }: Screen): Screen['kind'] {
   return kind === 'break' ? 'run' : kind;
 }
 
-/** Two addresses are the same place if they differ only in their moment, or in what the page adds to every link. */
+/** Normalises a URL for comparison, by dropping its moment and the parameters that the page adds to every link. */
 function placeOf(address: string): string {
   const parts = address.replace(/^[^#]*#?\/?/, '').split(/[?&]/);
   return parts.filter((part) => !/^(t|r|fp|look(?==story|=instruments))=/.test(part)).join('&');
 }
 
-/** The window, or a test's stand-in for it. */
+/** The parts of `window` that the address bar uses, so that a test can fake them. */
 export interface Tab {
   readonly location: Pick<Location, 'href'>;
   readonly history: Pick<History, 'state' | 'pushState' | 'replaceState'>;
@@ -38,7 +38,7 @@ export interface Tab {
  * entry; everything else replaces the present one. A story that nobody has touched keeps its short address, and starts again.
  */
 export class AddressBar {
-  /** Counts changes, so that a link that took long to make cannot overwrite a newer address. */
+  /** Counts changes, so that a link that was slow to encode cannot overwrite a newer address. */
   private version = 0;
   private openings = 0;
   private isTouched = false;
@@ -59,12 +59,12 @@ export class AddressBar {
 
   follow(): void {
     this.store.subscribe((state, before) => {
-      // A draft that was left in this run is applied while it still opens.
+      // A builder draft saved for this run is applied while the run is still opening, and that change must not be ignored.
       const isRetold =
         state.opening === null && state.scenario !== null && state.scenario !== before.scenario;
       if (this.openings > 0 && !isRetold) return;
       const [kind, left] = [kindOf(state.screen), kindOf(before.screen)];
-      // The list of the course stays in the history when a story is chosen from it.
+      // The course's list keeps its history entry when a story is chosen from it.
       if (kind !== left && kind !== 'course' && !(left === 'course' && kind === 'run')) {
         this.needsEntry ||= left !== 'hunt';
         void this.remember();
@@ -74,7 +74,10 @@ export class AddressBar {
     });
   }
 
-  /** Opens what the address already says, or will say once `fragment` is written. If that is the present address, the next one gets the new entry. */
+  /**
+   * Runs `opening` for the current address, or for `fragment`, which is written first. If `fragment` is the current address, the next
+   * address that is written gets the new history entry.
+   */
   async open<T>(opening: () => Promise<T>, fragment: string | null = null): Promise<T> {
     this.needsEntry = fragment !== null;
     if (fragment !== null) this.write(fragment);
@@ -89,21 +92,22 @@ export class AddressBar {
     }
   }
 
-  /** Resolves when the address is written. Making a link takes a moment. */
+  /** Writes the page's state into the URL. Asynchronous, because encoding a link takes a moment. */
   async remember(): Promise<void> {
     const mine = ++this.version;
     const { href } = this;
     this.isTouched = true;
     clearTimeout(this.timer);
-    // A crash is reported by itself, with its own link.
+    // Errors are ignored here: a crash is reported elsewhere, with its own link.
     const address = await this.addressOf(this.store.getState()).catch(() => null);
-    // A link may have been followed meanwhile, whose `hashchange` is still to come.
+    // Skip the write if the user has followed a link meanwhile, even if its `hashchange` has not fired yet.
     if (address !== null && mine === this.version && href === this.href) this.write(address);
   }
 
   /**
-   * The page's only write to the history. Back must always change something, so neighbouring entries are never the same place: an entry's
-   * state is the place before it, and a return to that place adds an entry. An embed must not add to the history of its host.
+   * The page's only write to the browser history. Back must always change something, so neighbouring entries never have the same `placeOf`:
+   * each entry's state holds the previous entry's place, and returning to that place adds an entry. An embedded page never adds to its
+   * host's history.
    */
   write(address: string): void {
     const { history } = this.tab;
@@ -119,7 +123,7 @@ export class AddressBar {
     this.timer = setTimeout(() => void this.remember(), SETTLE_MS);
   }
 
-  /** Null where the address stays as it is. */
+  /** Returns the URL fragment for a state of the page, or null if the URL should stay as it is. */
   private async addressOf(state: UiState): Promise<string | null> {
     const { screen, opening } = state;
     const address = lessonAddress(state) ?? (await addressOfScreen(screen));
@@ -130,7 +134,7 @@ export class AddressBar {
   }
 }
 
-/** The writer is fetched on demand, with the library. */
+/** Encodes an address as a URL fragment. The encoder is loaded on demand, together with the story library. */
 export async function fragmentFor(address: Address): Promise<Result<string>> {
   return (await import('../scenario/link/address.ts')).writeAddress(address);
 }
@@ -155,7 +159,7 @@ function addressOfHunt(request: HuntRequest): Address | null {
   };
 }
 
-/** The layouts and a hunt have their request in the address, and can change it without leaving the screen. */
+/** True if the request of the layouts or hunt screen has changed. The URL holds that request, and it can change while the screen stays. */
 function hasOtherRequest(screen: Screen, before: Screen): boolean {
   return (screen.kind === 'layouts' || screen.kind === 'hunt') && screen !== before;
 }
@@ -178,12 +182,12 @@ function choicesIn(state: UiState): readonly unknown[] {
   return [brokenRuleOf(screen), lesson?.isAsking ?? false, stop, ...CHOICE_KEYS.map((key) => state[key])];
 }
 
-/** Unlike an untouched story, these do not start again on a reload. */
+/** True for a trade-off or a closed lesson. Unlike an untouched story, they keep their moment on a reload. */
 function keepsMoment({ tradeOff, lesson }: UiState): boolean {
   return tradeOff !== null || lesson?.isOpen === false;
 }
 
-/** While the run plays, the address keeps the moment of the last click. */
+/** True if the selection or the paused playhead has changed. While the run plays, the URL keeps the moment of the last click. */
 function hasMoved(state: UiState, before: UiState): boolean {
   if (state.selection !== before.selection) return true;
   return !state.playing && (before.playing || state.shownAt !== before.shownAt);

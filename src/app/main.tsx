@@ -39,12 +39,13 @@ import { Site } from './site.ts';
 import { keptRelease, keptRun, troubleOf } from './troubles.ts';
 import { titleOf } from '../ui/state/title.ts';
 
+/* Composition root of the page: worker, store, controller, panes and `window.raftide`, each made once. */
+
 const OFFLINE_DELAY_MS = 2_000;
 
-/** Composition root of the page: worker, store, controller, panes and `window.raftide`, each made once. */
 const embedded = embedOptions(location.search);
 const site = Site.find();
-// Links lead to the whole page, also from inside another one. A site's root forwards them to their release.
+// Links lead to the full page, even when this one is embedded. A site's root redirects each link to its release.
 const base = site?.root ?? location.href.replace(embedded === null ? /#.*$/ : /[?#].*$/, '');
 const store = createUiStore();
 const engine = startEngine((error) => void crashed(error));
@@ -145,9 +146,9 @@ function embedState(view: EmbedView): Partial<UiState> {
   return { embed: view, stageView: stageViewOf(view), ...withTool(toolOfView(view)) };
 }
 
-/** On a site, hands the address over to the release that made it. Resolves only if this page stays. */
+/** On a published site, redirects to the release that made the link. Resolves only if there is no redirect. */
 async function forward(): Promise<void> {
-  // If the reader cannot be fetched, opening the address says so.
+  // If the link decoder cannot be fetched, the error is reported later, when the link is opened.
   await site?.forward(keptRelease() ?? (await releaseAt(location.hash).catch(() => undefined)));
 }
 
@@ -173,7 +174,10 @@ function start(): Promise<true> {
   return opened;
 }
 
-/** Browser tests share one document and its warm worker (`e2e/fixtures.ts`). After this, the next address starts the page again. */
+/**
+ * Unmounts the page, so that the next address starts it again. For browser tests, which share one document and its warm worker
+ * (`e2e/fixtures.ts`).
+ */
 function reset(): void {
   isStarted = false;
   controller.run.close();
@@ -203,15 +207,15 @@ window.addEventListener('unhandledrejection', (event) => {
 const staying = forward();
 const ready = start();
 void site?.newerRelease().then((newerRelease) => store.setState({ newerRelease }));
-// The skeleton in index.html outlines the first story, so it stays until that plays. Anything else draws itself at once.
+// The skeleton in index.html outlines the first story, so it stays until that story plays. Any other page renders at once.
 const removeSkeleton = () => document.getElementById('skeleton')?.remove();
 if ('firstStory' in document.documentElement.dataset) void ready.then(removeSkeleton);
 else removeSkeleton();
 if (embedded !== null) listenToParent(window.raftide, store, staying);
 watchDrops(page);
-// Installed, the page opens without a network; while developing, nothing may be kept. A site has one service worker, at its root.
+// The service worker lets the page open offline. It is off in development, where nothing may be cached. A site has only one, at its root.
 if (import.meta.env.PROD && embedded === null && site?.isKeptPage !== true && 'serviceWorker' in navigator)
-  // Its install fetches every file of the build, which must not compete with the first run.
+  // Registration is delayed: installing the service worker fetches every file of the build, which must not compete with the first run.
   void ready
     .then(() => new Promise((resolve) => setTimeout(resolve, OFFLINE_DELAY_MS)))
     .then(() => navigator.serviceWorker.register('./sw.js'))

@@ -21,7 +21,7 @@ import { choicesOf } from '../ui/state/viewpoint.ts';
 
 /** The calls of `window.raftide` that only demos and embedding pages need. They are fetched on first use. */
 
-/** A script's choices are not the visitor's, so none is stored. One bad field changes nothing. */
+/** Implements `raftide.show`. The choices are a script's and not the visitor's, so none is saved. If any field is invalid, nothing changes. */
 export async function show({ store, controller }: Page, wanted: Showing): Promise<Result<true>> {
   const { look, theme, view: pane, caption, rate } = wanted;
   const lists = { look: LOOKS, theme: THEME_CHOICES, view: VIEWS };
@@ -46,7 +46,7 @@ export async function show({ store, controller }: Page, wanted: Showing): Promis
   return ok(true);
 }
 
-/** A run without captions has no lesson, and stays as it is. */
+/** Switches between the lesson, story and instruments looks. A run without captions has no lesson, so asking for one changes nothing. */
 async function showLook(controller: Controller, look: Look): Promise<void> {
   const { store } = controller;
   const { lesson, scenario, commands, tool } = store.getState();
@@ -62,7 +62,7 @@ async function showLook(controller: Controller, look: Look): Promise<void> {
   await goToStop(controller, lesson?.index ?? 0, lesson?.isAsking === true ? 'ask' : 'jump');
 }
 
-/** Plays in view and stops exactly at the goal, however slow the machine is. Answers with the sentence or the event there. */
+/** Plays the run visibly and stops exactly at the goal, however slow the machine is. Returns the sentence or the event at that moment. */
 export async function playUntil(
   page: Page,
   goal: RunCondition | SimTime | 'outcome',
@@ -83,19 +83,20 @@ export async function playUntil(
   let held: SimTime | null = null;
   await playWhile(page, (state) => {
     const at = end(state);
-    // On a slow machine the playhead could overtake the experiment, and would have to jump back to its close.
+    // Hold the playhead at the time that the experiment has reached. On a slow machine it could otherwise pass the experiment's end and
+    // have to jump back.
     held = at < Infinity ? at : (state.experiment?.reached ?? state.cursor);
     if (state.holdAt !== held) store.setState({ holdAt: held });
     return state.cursor < at;
   });
-  // A hold outlasts a rebuilt run. A later call may have set its own.
+  // `holdAt` survives a rebuild of the run, so clear it, unless a later call has set its own.
   if (store.getState().holdAt === held) page.store.setState({ holdAt: null });
   if (store.signal.aborted) return fail(say.until.stopped);
   const at = end(store.getState());
   const isThere = store.getState().cursor >= at;
   if (isThere) await controller.seek(at);
   else store.setState({ heldEpisode: null });
-  // The end of a run, as at a violation, is an outcome too.
+  // Reaching the end of the run, for example at a violation, also counts as an outcome.
   if (!isThere && (goal !== 'outcome' || !controller.atEnd())) return whyNot(page);
   await controller.idle();
   const state = store.getState();
@@ -104,9 +105,9 @@ export async function playUntil(
   );
 }
 
-/** The sentence as it stands on the page, whichever screen is open. */
+/** Returns the narration sentence that the page currently shows, whichever screen is open. */
 export async function sentence({ store }: Page): Promise<string> {
-  // A lesson's view is fetched on demand, and may come after its run.
+  // A lesson's component is loaded on demand, and may appear later than its run.
   const awaitsLesson = () => {
     const { lesson, screen, crash } = store.getState();
     return lesson !== null && crash === null && !hidesRun(screen) && document.querySelector('main') === null;
@@ -116,7 +117,10 @@ export async function sentence({ store }: Page): Promise<string> {
   return document.querySelector('[data-caption]')?.textContent ?? '';
 }
 
-/** Resolves when the run, the sentence and the style's animations stand where they would after `ms` on an infinitely fast machine. */
+/**
+ * Advances the page's clock by `ms`. Resolves when the run, the sentence and the CSS animations are where they would be on an infinitely
+ * fast machine. Null returns to real time.
+ */
 export async function stepClock({ controller }: Page, ms: number | null): Promise<void> {
   stepPageClock(ms);
   if (ms === null) {
@@ -127,7 +131,7 @@ export async function stepClock({ controller }: Page, ms: number | null): Promis
   await controller.idle();
   await nextFrame();
   for (const animation of document.getAnimations()) {
-    // One that is not paused yet has begun since the last step.
+    // An animation that is not paused yet has started since the last step.
     const atMs = ms + (animation.playState === 'paused' ? Number(animation.currentTime) : 0);
     animation.pause();
     if (atMs < Number(animation.effect?.getComputedTiming().endTime)) animation.currentTime = atMs;
@@ -137,7 +141,7 @@ export async function stepClock({ controller }: Page, ms: number | null): Promis
 
 const nextFrame = () => new Promise(requestAnimationFrame);
 
-/** Also ends when anybody else pauses the run, or opens another. */
+/** Plays the run while `goesOn` is true. Also ends when something else pauses the run or opens another. */
 async function playWhile({ controller }: Page, goesOn: (state: UiState) => boolean): Promise<void> {
   const { store } = controller.run;
   const isOpen = () => !store.signal.aborted && store.getState().opening === null;

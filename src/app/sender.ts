@@ -3,7 +3,7 @@ import type { UiStore } from '../ui/state/store.ts';
 import type { Opened } from './address.ts';
 import { Site } from './site.ts';
 
-/** Tells the reader if the run that is about to open comes from another release, and leads there if the site has it. */
+/** Warns the reader if the link being opened was made by another release, and offers that release's page if the site has it. */
 export async function noteSender(store: UiStore, { origin, hash }: Opened): Promise<void> {
   const { release = RELEASE } = origin;
   const sender = release === RELEASE ? null : { release, link: null };

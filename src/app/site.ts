@@ -1,20 +1,20 @@
 import { isReleaseName, RELEASE } from '../model/release.ts';
 
-/** A list that takes longer counts as missing, and the link opens here. */
+/** Timeout for fetching `releases.json`. After it, the list counts as missing and the link opens in this release. */
 const LIST_TIMEOUT_MS = 8_000;
-/** In the query: the reader has chosen this page, whichever release the link names. */
+/** A query parameter that keeps the reader on this page, whichever release the link names. */
 const STAY = 'newest';
 
 /** A published site, which keeps the page of each release under `r/` (docs/guides/publishing.md). */
 export class Site {
   constructor(
-    /** The address of its newest page. */
+    /** The URL of the site's root, which serves the newest release. */
     readonly root: string,
-    /** This page was loaded from a release's folder. */
+    /** True if this page was loaded from a release's folder, and not from the site's root. */
     readonly isKeptPage: boolean,
   ) {}
 
-  /** Null for a page that stands alone. `scripts/site.mjs` marks the others. */
+  /** Returns the site that this page belongs to, or null for a standalone page. `scripts/site.mjs` marks a site's pages with a meta tag. */
   static find(): Site | null {
     const path = document.querySelector('meta[name="raftide-site"]')?.getAttribute('content') ?? null;
     return path === null ? null : new Site(new URL(path, location.href).href, path !== './');
@@ -24,23 +24,23 @@ export class Site {
     return `${this.root}r/${release}/`;
   }
 
-  /** Null unless the site lists it: a link chooses among the listed releases, and never an address. */
+  /** Returns the URL of a release's page, or null unless the site lists that release. A link can thus never redirect to an arbitrary URL. */
   async pageOf(release: string): Promise<string | null> {
     return (await this.releases()).includes(release) ? this.folderOf(release) : null;
   }
 
-  /** The newest release, if this is the kept page of another. */
+  /** Returns the site's newest release if this page is the archived page of an older one, and otherwise null. */
   async newerRelease(): Promise<string | null> {
     const [newest = RELEASE] = this.isKeptPage ? await this.releases() : [];
     return newest === RELEASE ? null : newest;
   }
 
-  /** The present address in the newest release. */
+  /** Returns the URL that opens the current link in the newest release. */
   newestAddress(): string {
     return `${this.root}?${STAY}${location.hash}`;
   }
 
-  /** Replaces this page with that of `release`, if the site has it. It then never resolves, so that nothing else begins. */
+  /** Redirects to the page of `release`, if the site has it. After a redirect the promise never resolves, so that nothing else starts. */
   async forward(release: string = RELEASE): Promise<void> {
     if (release === RELEASE || new URLSearchParams(location.search).has(STAY)) return;
     const { href, search, hash } = location;
@@ -50,7 +50,7 @@ export class Site {
     await new Promise(() => undefined);
   }
 
-  /** Newest first; none without a network. It is fetched each time, because a tab can outlive a deploy. */
+  /** Returns the site's releases, newest first, or none when offline. The list is fetched each time, because a tab can outlive a deploy. */
   private async releases(): Promise<readonly string[]> {
     try {
       const signal = AbortSignal.timeout(LIST_TIMEOUT_MS);

@@ -7,7 +7,7 @@ import { ENDED, NOT_STARTED } from '../worker/client.ts';
 import type { Opened } from './address.ts';
 import { readDocument } from './address.ts';
 
-/** As Chromium, Firefox, Safari and Vite word it: a failed import has no class of its own. */
+/** Matches the messages of Chromium, Firefox, Safari and Vite for a failed dynamic import, which has no error class of its own. */
 const UNFETCHED = /dynamically imported module|Importing a module script failed|Unable to preload/;
 const KEPT = 'raftide.kept-run';
 
@@ -16,13 +16,16 @@ export function troubleOf(error: string): Trouble {
   return error === ENDED ? 'ended' : 'bug';
 }
 
-/** What is kept across a reload. The page that reads it may be of a later release; 0.1.0 kept only `scenario` and `at`. */
+/** The run that is saved across a reload. The page that reads it may be of a later release; 0.1.0 saved only `scenario` and `at`. */
 interface Kept extends Pick<Viewpoint, 'at' | 'clicks'> {
   readonly scenario: unknown;
   readonly release?: string;
 }
 
-/** Loads the page anew with the same run. It is not put into a link, since what makes links may be the missing part. */
+/**
+ * Reloads the page with the same run. The run goes into the tab's storage and not into a link, since the link encoder may be the module
+ * that failed to load.
+ */
 export function reloadWith(run: Omit<Kept, 'release'> | null): void {
   if (run !== null) tabStorage.set(KEPT, JSON.stringify({ ...run, release: RELEASE }));
   location.reload();
@@ -32,7 +35,7 @@ export function keptRelease(): string | undefined {
   return readKept()?.release;
 }
 
-/** The run from before {@link reloadWith}, once. */
+/** Returns the run that {@link reloadWith} saved, and deletes it from storage. Null if there is none. */
 export async function keptRun(): Promise<Opened | null> {
   const kept = readKept();
   if (kept === null) return null;
@@ -52,7 +55,7 @@ function readKept(): Kept | null {
   }
 }
 
-/** The run from before a failure, behind the screen that the address names. */
+/** Combines the run that was open before a crash with the screen that the URL names. */
 export function resumed(kept: Opened, named: Opened): Opened {
   return { ...named, ...kept, viewpoint: { ...named.viewpoint, ...kept.viewpoint }, play: false };
 }

@@ -7,12 +7,12 @@ export class AssertionError extends Error {
 }
 
 /**
- * A promise that a program of the simulated system checks of its own state. The real program ends itself then; so does
- * the simulated process, with this message, and the run goes on. Outside of a simulated process it is a bug like any other.
+ * A failed assertion of a simulated program about its own state. The real program would exit; the simulated process exits too, with this
+ * message, and the run goes on. Thrown outside a simulated process, it is an ordinary bug.
  */
 export class Panic extends AssertionError {}
 
-/** Throws {@link AssertionError} unless `condition` holds. `message` says which promise was broken. */
+/** Throws {@link AssertionError} unless `condition` holds. `message` names the invariant. */
 export function assert(condition: unknown, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);
 }

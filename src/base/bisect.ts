@@ -1,4 +1,4 @@
-/** The last index for which `holds` is true, of a list in which the true ones come first; −1 if there is none. */
+/** Binary search: returns the last index for which `holds` is true, or −1. The items for which it is true must come first. */
 export function lastAtOrBelow<T>(list: readonly T[], holds: (each: T) => boolean): number {
   let [low, high] = [0, list.length];
   while (low < high) {

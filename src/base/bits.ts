@@ -1,12 +1,12 @@
 import { ByteWriter } from './bytes.ts';
 
-/** Bits in a list of bytes, lowest first. */
+/** Writes a stream of bits into bytes, least significant bit first. */
 export class BitWriter {
   private readonly out = new ByteWriter();
   private held = 0;
   private count = 0;
 
-  /** The lowest `count` bits of `value`, which has no others; at most 30. */
+  /** Writes `value` as `count` bits, at most 30. `value` must fit in that many bits. */
   write(value: number, count: number): void {
     if (count > 16) {
       this.write(value & 0xffff, 16);
@@ -22,7 +22,7 @@ export class BitWriter {
     }
   }
 
-  /** All that was written, and zeros that a reader may look at. */
+  /** Returns the bytes written, padded with zeros so that a reader can peek past the last bit. */
   take(): Uint8Array {
     this.write(0, 16);
     this.write(0, 7);
@@ -38,7 +38,7 @@ export class BitReader {
 
   constructor(private readonly bytes: Uint8Array) {}
 
-  /** The next 16 bits, which stay where they are. */
+  /** Returns the next 16 bits without consuming them. */
   peek(): number {
     while (this.count < 16) {
       this.held |= (this.bytes[this.at++] as number) << this.count;
@@ -47,13 +47,13 @@ export class BitReader {
     return this.held & 0xffff;
   }
 
-  /** Goes on by at most 16 bits that were looked at. */
+  /** Consumes `count` of the 16 bits that `peek` returned. */
   skip(count: number): void {
     this.held >>>= count;
     this.count -= count;
   }
 
-  /** The next `count` bits, at most 30. */
+  /** Reads the next `count` bits, at most 30. */
   read(count: number): number {
     if (count > 16) return this.read(16) | (this.read(count - 16) << 16);
     const value = this.peek() & ((1 << count) - 1);

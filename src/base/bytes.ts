@@ -1,10 +1,10 @@
 import { assert } from './assert.ts';
 
-/** One number on its way from or to its bytes. */
+/** Scratch space for converting a float to and from its bytes. */
 const FLOAT = new Float64Array(1);
 const FLOAT_BYTES = new Uint8Array(FLOAT.buffer);
 
-/** A whole number of either sign as one ≥ 0; small ones stay small. */
+/** Zigzag encoding: maps a signed integer to one ≥ 0, so that small magnitudes stay small. */
 export function unsignedOf(value: number): number {
   return value < 0 ? -value * 2 - 1 : value * 2;
 }
@@ -13,12 +13,12 @@ export function signedOf(value: number): number {
   return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
 }
 
-/** A growing list of bytes. */
+/** A byte buffer that grows as it is written to. */
 export class ByteWriter {
   private bytes: Uint8Array;
   private count = 0;
 
-  /** There is room for so many at first. */
+  /** `room` is the initial capacity, in bytes. */
   constructor(room = 65_536) {
     this.bytes = new Uint8Array(room);
   }
@@ -36,7 +36,7 @@ export class ByteWriter {
     this.bytes[this.count++] = value;
   }
 
-  /** A whole number ≥ 0: seven bits a byte, lowest first. */
+  /** Writes an integer ≥ 0 as a varint: seven bits a byte, lowest first. */
   varint(value: number): void {
     let rest = value;
     while (rest >= 0x80) {
@@ -46,7 +46,7 @@ export class ByteWriter {
     this.byte(rest);
   }
 
-  /** A whole number of either sign; small ones are short. */
+  /** Writes a signed integer as a zigzag varint, so that small magnitudes are short. */
   signed(value: number): void {
     this.varint(unsignedOf(value));
   }
@@ -69,7 +69,7 @@ export class ByteWriter {
     this.append(other.bytes, 0, other.count);
   }
 
-  /** A copy of all that was written. */
+  /** Returns a copy of the bytes written so far. */
   take(): Uint8Array {
     return this.bytes.slice(0, this.count);
   }
@@ -91,7 +91,7 @@ export class ByteReader {
     this.at = at;
   }
 
-  /** Reads these from now on. */
+  /** Switches the reader to `bytes`, at offset `at`. */
   begin(bytes: Uint8Array, at: number): void {
     this.bytes = bytes;
     this.at = at;

@@ -5,8 +5,8 @@ const ROOM = 64;
 const NOTHING = new Uint8Array(0);
 
 /**
- * Where the values of one field of all objects of one shape lie together: they are alike. What containers in it hold has columns
- * of its own. Whoever goes through a state in order writes and reads many columns side by side.
+ * A column of a serialised state: the values of one field of all objects of one shape, stored together because they are similar. The
+ * contents of containers go to child columns. One traversal of a state writes or reads many columns side by side.
  *
  *     objects   {a, b: [c, d]} {a, b: [e]}      columns   a a ┊ [2] [1] ┊ c d e
  */
@@ -16,19 +16,22 @@ export class Column {
   private keysOfMaps: Column | null = null;
   private itemsOfAll: Column | null = null;
 
-  /** All columns of a state, in the order of their making. Null: this one also takes what containers hold. */
+  /**
+   * `all` lists a state's columns in order of creation. If it is null, this column has no child columns and stores the contents of
+   * containers itself.
+   */
   constructor(private readonly all: Column[] | null) {
     all?.push(this);
   }
 
-  /** For the keys of maps that stand here. */
+  /** The child column for the keys of the maps in this column. */
   get keys(): Column {
     if (this.all === null) return this;
     this.keysOfMaps ??= new Column(this.all);
     return this.keysOfMaps;
   }
 
-  /** For what else is in a container that stands here. */
+  /** The child column for the items and map values of the containers in this column. */
   get items(): Column {
     if (this.all === null) return this;
     this.itemsOfAll ??= new Column(this.all);
@@ -36,7 +39,7 @@ export class Column {
   }
 }
 
-/** A section for each, behind what was written first. */
+/** Appends each column to `out` as one section, and clears the columns. What `out` already holds is the first section. */
 export function writeColumns(columns: readonly Column[], out: ByteWriter): Sections {
   const ends = [out.length];
   for (const column of columns) {
@@ -47,7 +50,7 @@ export function writeColumns(columns: readonly Column[], out: ByteWriter): Secti
   return { bytes: out.take(), ends };
 }
 
-/** Lets each column begin where it lies; there may be more of them by now. */
+/** Points each column's reader at the start of its section. Columns created after the state was written have no section. */
 export function beginColumns(columns: readonly Column[], { bytes, ends }: Sections): void {
   for (let i = 0; i + 1 < ends.length; i++) (columns[i] as Column).from.begin(bytes, ends[i] as number);
 }

@@ -1,6 +1,6 @@
 /**
- * A copy of a tree of state. Instances of classes, maps, sets and lists are copied; plain objects never change and are shared with
- * all that they hold. What is referred to twice is copied twice.
+ * Deep-copies a tree of state. Class instances, maps, sets and arrays are copied; plain objects are immutable, and are shared with all that
+ * they hold. An object that is referenced twice is copied twice.
  */
 export function copyOf<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;

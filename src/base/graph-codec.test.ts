@@ -27,7 +27,7 @@ class Account {
   }
 }
 
-/** Keeps records as they are. */
+/** A record store that keeps the objects themselves, unserialised. */
 class Plain implements Records {
   readonly all: object[] = [];
 
@@ -145,7 +145,7 @@ describe('a state as bytes', () => {
     expect(back.logs).toEqual(state.logs);
     expect(back.logs[0]?.[0]).toBe(record);
     expect(codec.readRecord(codec.writeRecord(other), 0)).toEqual(other);
-    // What was read is the same record.
+    // Writing the state that was read back adds no new records.
     expect(codec.write(back).bytes.length).toBe(first.bytes.length);
     expect(records.all).toHaveLength(2);
   });
@@ -232,7 +232,7 @@ describe('a state read into one that is given up', () => {
     expect(back.account).toBe(account);
     expect(back.account.friends[0]).toBe(account);
     expect(back.same).toBe(same);
-    // Somebody else may still look at these.
+    // These objects must be unchanged, because other code may still hold them.
     expect([note.text, list, fixed.name]).toEqual(['now', ['now'], 'now']);
     expect(back.fixed).toBeInstanceOf(Frozen);
   });
@@ -255,7 +255,7 @@ describe('a state read into one that is given up', () => {
     expect(common.owner).toBe('everywhere');
     expect(back.tree).toBe(tree);
     expect(isWhole && back.on()).toBe(2);
-    // A list without anything is taken like any other, but not one that all states share.
+    // An empty list is reused like any other object, unless all states share it.
     const [own, nothing]: [unknown[], unknown[]] = [[], []];
     codec.shareCommon([nothing], [nothing]);
     const lists = codec.readInto([own, own, nothing], codec.write([[], [], []])).root as unknown[];
@@ -313,20 +313,20 @@ describe('a state read into one that is given up', () => {
       const { bytes, state: wanted } = states[rng.below(states.length)] as (typeof states)[number];
       now = codec.readInto(now, bytes).root as object;
       expect(now).toEqual(wanted);
-      // Whatever is one thing there is one thing here: changing all of it in one place shows.
+      // Two references to one object in the original must also be one object in the copy.
       expect(shapeOf(now)).toEqual(shapeOf(wanted));
     }
   });
 });
 
-/** Of each object on a walk through all of them: when it was met first. */
+/** Walks the object graph and lists, for each reference, the order in which its object was first seen. */
 function shapeOf(root: object): number[] {
   const met = new Map<object, number>();
   const walk: number[] = [];
   const visit = (value: unknown): void => {
     if (typeof value !== 'object' || value === null) return;
     const known = met.get(value);
-    // A record that is equal to another may be the same one.
+    // Records are skipped, because equal records may be merged into one object.
     if ('term' in value) return;
     walk.push(known ?? met.size);
     if (known !== undefined) return;

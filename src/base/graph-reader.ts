@@ -44,30 +44,30 @@ import type { Shape } from './shapes.ts';
 import type { StreamTable } from './stream-table.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
-/** The number of an object that has none. */
+/** The id of an object that is referenced only once, and so needs none. */
 const ALONE = -1;
 
 /**
- * Reads one state, or one record, as `GraphCodec` has written it. With a former state at hand, `was` is what stood there in the
- * same place: an object of a class becomes the new one, and a list or a plain object stays where all it holds is the same.
+ * Reads one state, or one record, that `GraphCodec` has written. When a discarded state is being reused, `was` is its value at the same
+ * position: a class instance is overwritten in place, and an array or plain object is kept if its contents are unchanged.
  */
 export class GraphReader {
-  /** False when a listener was missed: what has it must be copied to get its own. */
+  /** False if a listener function could not be restored. The object that held it must then be copied to get a new one. */
   isWhole = true;
   private isPlain = false;
-  /** The record referred to last, in this array. */
+  /** The id of the previous record in the current array. Record ids are stored as differences from it. */
   private lastRecord = 0;
   private readonly recent = new RecentNumbers();
-  /** Objects so far. */
+  /** The number of objects read so far. */
   private ordinal = 0;
-  /** What is referred to more than once, by number, and the places of those to come among the objects. */
+  /** The objects that are referenced more than once, by id. `places` and `ids` list the ordinal and id of each, in reading order. */
   private shared: Map<number, object> = NONE;
   private places: readonly number[] = [];
   private ids: readonly number[] = [];
   private next = 0;
   private nextPlace = -1;
 
-  /** Where values come from. */
+  /** The column that values are currently read from. */
   private column: Column;
   private from: ByteReader;
 
@@ -81,7 +81,7 @@ export class GraphReader {
     this.from = this.column.from;
   }
 
-  /** What is referred to more than once comes first, then the state. */
+  /** Reads a state: first the table of objects that are referenced more than once, then the root. */
   state(state: Sections, was: unknown): unknown {
     const from = new ByteReader(state.bytes);
     const places: number[] = [];
@@ -100,7 +100,7 @@ export class GraphReader {
     return this.value(was);
   }
 
-  /** An object of which all is in one column. */
+  /** Reads a record, whose fields are all in one column. */
   record(column: Column): object {
     this.isPlain = true;
     this.goTo(column);
@@ -174,7 +174,7 @@ export class GraphReader {
     return value;
   }
 
-  /** An object of a class or a plain one, or a record where that is read. */
+  /** Reads a class instance or a plain object, or the record itself when called from `record`. */
   object(was: unknown): object {
     const shape = this.vocabulary.shapes.get(this.from.varint());
     const { column } = this;
@@ -201,7 +201,7 @@ export class GraphReader {
     return former;
   }
 
-  /** `was` itself where all its fields are what they were. */
+  /** Reads an immutable object. Returns `was` if all its fields are unchanged, and otherwise a new object. */
   private sameFields(was: Fields, { proto, keys, columns }: Shape): Fields {
     let object: Fields | null = null;
     let i = 0;
@@ -308,7 +308,7 @@ export class GraphReader {
     return map;
   }
 
-  /** The former one where all in it is what it was, in this order. */
+  /** Reads a map. Returns `former` if it has the same entries in the same order, and otherwise a new map. */
   private sameMap(former: Map<unknown, unknown>, column: Column): Map<unknown, unknown> {
     let done = 0;
     for (const [formerKey, formerValue] of former) {
@@ -326,7 +326,7 @@ export class GraphReader {
     return former;
   }
 
-  /** So many more entries. */
+  /** Reads `left` more entries into `map`. */
   private entries(
     map: Map<unknown, unknown>,
     left: number,
@@ -370,7 +370,7 @@ export class GraphReader {
     return list;
   }
 
-  /** The next object of the state: its number where it is referred to more than once, maybe from its own contents. */
+  /** Starts the next object. Returns its id if it is referenced more than once, possibly by its own contents, and otherwise `ALONE`. */
   private begin(): number {
     if (this.ordinal++ !== this.nextPlace) return ALONE;
     const id = this.ids[this.next++] as number;
@@ -379,7 +379,7 @@ export class GraphReader {
   }
 }
 
-/** A record refers to nothing twice. */
+/** An empty table of shared objects, for reading a record, which never references an object twice. */
 const NONE = new Map<number, object>();
 
 function create(proto: object | null): Fields {

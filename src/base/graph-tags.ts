@@ -1,4 +1,5 @@
-/** What the bytes of a state begin each value with. */
+/* Type tags: the first byte of each value in a serialised state. */
+
 export const NULL = 0;
 export const UNDEFINED = 1;
 export const TRUE = 2;
@@ -17,20 +18,20 @@ export const MAP = 14;
 export const SET = 15;
 export const INTEGERS = 16;
 export const INFINITE = 17;
-/** A listener of one copy, which is no part of the state. */
+/** Tag of a listener function, which belongs to one copy of the state and is not serialised. */
 export const FUNCTION = 18;
 export const RECORD_LIST = 19;
-/** An array without anything: there are thousands. */
+/** Tag of an empty array. It has its own tag because a state has thousands. */
 export const EMPTY = 20;
-/** A stream of chance, by its number in a table and the draws since. */
+/** Tag of a random stream, stored as its index in the `StreamTable` and the number of draws since that entry. */
 export const STREAM = 21;
-/** A string that is padded with dots: the text before them, their number, and the text after them. */
+/** Tag of a string that is padded with dots, stored as the text before the dots, their count, and the text after them. */
 export const PADDED = 22;
-/** Of the first kind of records; the other kinds follow. */
+/** Tag of the first kind of record. The tags of the other kinds follow it. */
 export const RECORD = 0x20;
-/** A number close to one of the last: their short names follow. */
+/** First tag for a number that is close to a recent one. The tag minus `NEAR` is its code in `RecentNumbers`. */
 export const NEAR = 0x40;
-/** From here on the tag is a small number itself. */
+/** Tags from this one up encode a small integer directly, as the tag minus `SMALL`. */
 export const SMALL = 0x80;
 
 export type Fields = Record<string, unknown>;

@@ -1,12 +1,12 @@
 /**
- * A running 64-bit fingerprint: two 32-bit lanes of integer mixing. Not cryptographic; made to notice any
- * difference between two runs. Rolling it forward costs nothing at the end.
+ * A rolling 64-bit hash, made of two 32-bit lanes of integer mixing. Not cryptographic; made to detect any difference between two runs. It
+ * is updated as the run goes, so reading it at the end costs nothing.
  */
 export class Fingerprint {
   private high = 0x243f6a88;
   private low = 0x85a308d3 | 0;
 
-  /** Any finite number; integers beyond 32 bits are mixed as two words. */
+  /** Mixes in any finite number. Integers beyond 32 bits are mixed as two words. */
   number(value: number): void {
     const low = value | 0;
     if (low === value) {
@@ -40,7 +40,7 @@ export class Fingerprint {
     return this.low | 0;
   }
 
-  /** Sixteen lower-case hex digits. */
+  /** The hash as sixteen lower-case hex digits. */
   hex(): string {
     return (this.high >>> 0).toString(16).padStart(8, '0') + (this.low >>> 0).toString(16).padStart(8, '0');
   }
@@ -62,7 +62,7 @@ export function hash32(text: string, seed = 0): number {
   return h >>> 0;
 }
 
-/** FNV-1a. */
+/** The 32-bit FNV-1a hash of a string. */
 function fnv(text: string, seed: number): number {
   let h = 0x811c9dc5 ^ seed;
   for (let i = 0; i < text.length; i++) h = Math.imul(h ^ text.charCodeAt(i), 0x01000193);
@@ -73,7 +73,10 @@ const RECENT = 512;
 const recentTexts = Array.from({ length: RECENT }, () => '');
 const recentHashes = new Int32Array(RECENT);
 
-/** Every record names its kind and its process, and a dozen parties hash the value of one write. */
+/**
+ * `fnv` with a small cache. The same strings recur: every trace record names its kind and its process, and a dozen components hash the
+ * value of one write.
+ */
 function recentFnv(text: string): number {
   const { length } = text;
   if (length < 6) return fnv(text, 0);

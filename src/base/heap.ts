@@ -64,14 +64,14 @@ export class TimedHeap<T> implements Settling {
     return this.length === 0 ? null : (this.items[this.slots[0] as number] as T);
   }
 
-  /** Every item, in no particular order; callers sort by what they need. */
+  /** Visits every item in no particular order; callers sort by what they need. */
   forEach(visit: (item: T, key: number, tie: number) => void): void {
     for (let i = 0; i < this.length; i++) {
       visit(this.items[this.slots[i] as number] as T, this.keys[i] as number, this.ties[i] as number);
     }
   }
 
-  /** Puts what `change` gives in the place of each item, under the key it gives; ties stay. */
+  /** Replaces each item and its key with those that `change` returns. Tie-breakers stay the same. */
   replace(change: (item: T, key: number) => readonly [item: T, key: number]): void {
     const entries: [T, number, number][] = [];
     this.forEach((item, key, tie) => entries.push([...change(item, key), tie]));
@@ -81,7 +81,7 @@ export class TimedHeap<T> implements Settling {
     for (const [item, key, tie] of entries) this.push(key, tie, item);
   }
 
-  /** In order, which is a heap too, and the items in the order of their slots. */
+  /** Puts the heap into canonical form before it is serialised: fully sorted, which is also a valid heap, with the slots in the same order. */
   [SETTLE](): void {
     const { keys, ties, slots, items, length } = this;
     const order = Array.from({ length }, (_, place) => ({
@@ -99,7 +99,7 @@ export class TimedHeap<T> implements Settling {
     this.free = [];
   }
 
-  /** Copies the order; items themselves are shared and must be frozen. */
+  /** Copies the heap. The items themselves are shared and must be frozen. */
   clone(): TimedHeap<T> {
     const copy = new TimedHeap<T>(0);
     copy.keys = this.keys.slice();

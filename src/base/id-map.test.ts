@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { IdArray, IdMap } from './id-map.ts';
 import { Rng } from './rng.ts';
 
-/** At the ends of pages, and far apart. */
+/** Ids at the boundaries of the map's pages, and ids that are far apart. */
 const IDS = [0, 1, 999, 1_000, 1_001, 3_000, 100_001, 100_002];
 
 describe('values by id', () => {

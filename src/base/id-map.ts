@@ -1,7 +1,7 @@
-/** Runs of ids begin behind round numbers. */
+/** Ids per page. It is a round number because ranges of ids start just after round numbers. */
 const PAGE = 1_000;
 
-/** Values by id. Ids come in dense runs, so pages of plain lists do: a `Map` reads three places in memory where they read one. */
+/** Maps integer ids to values. Ids come in dense ranges, so paged arrays suffice: a lookup takes one memory read where a `Map` takes three. */
 export class IdArray<V> {
   private pages: ((V | undefined)[] | undefined)[] = [];
 
@@ -23,14 +23,14 @@ export class IdArray<V> {
   }
 }
 
-/** Leaves no holes: V8 turns a list with many into a hash table. */
+/** Sets `list[at]`, filling any gap with undefined, because V8 turns an array with many holes into a hash table. */
 function put<T>(list: (T | undefined)[], at: number, value: T): T {
   while (list.length < at) list.push(undefined);
   list[at] = value;
   return value;
 }
 
-/** A `Map` by id that looks up as an {@link IdArray} does. */
+/** A map by integer id that keeps insertion order like a `Map`, and looks up as fast as an {@link IdArray}. */
 export class IdMap<V> {
   private readonly inOrder = new Map<number, V>();
   private readonly byId = new IdArray<V>();
@@ -52,7 +52,7 @@ export class IdMap<V> {
     if (this.inOrder.delete(id)) this.byId.set(id, undefined);
   }
 
-  /** In the order they were set. */
+  /** Iterates over the values in insertion order. */
   values(): IterableIterator<V> {
     return this.inOrder.values();
   }

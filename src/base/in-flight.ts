@@ -1,8 +1,9 @@
 const SETS_PER_MAP = 128;
 
 /**
- * A map of things that come and go all the time: requests, locks. V8 gives a `Map` a new table after every few deletions, and once one
- * table has grown old, all later ones are born old and keep their values from being collected young. A new `Map` ends that.
+ * A map for short-lived entries, such as requests and locks. V8 gives a `Map` a new table after every few deletions. Once one table is in
+ * the old generation, all later ones are allocated there and keep their values from being collected young. This class replaces its `Map`
+ * now and then to prevent that.
  */
 export class InFlight<K, V> {
   private map: Map<K, V>;
@@ -20,9 +21,9 @@ export class InFlight<K, V> {
     return this.map.get(key);
   }
 
-  /** Do not call while iterating. */
+  /** Sets an entry. Do not call this while iterating, because it may replace the underlying `Map`. */
   set(key: K, value: V): void {
-    // The more it holds, the rarer the copy.
+    // A larger map is copied less often.
     if (++this.sets > SETS_PER_MAP + 8 * this.map.size) {
       this.sets = 0;
       this.map = new Map(this.map);

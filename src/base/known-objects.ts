@@ -1,35 +1,35 @@
-/** In the columns of {@link KnownObjects}: nothing. */
+/** Means "no slot", "no id" or "no kind" in {@link KnownObjects}. */
 export const NONE = -1;
 const ROOM_MIN = 1_024;
 
 /**
- * Objects that a codec has met, each with a slot in a few columns of whole numbers: an object for each would take three
- * times as much, and be in the way of every garbage collection.
+ * The objects that the codec has seen. Each has a slot in a few parallel typed arrays: a metadata object for each would take three times
+ * the memory, and slow every garbage collection.
  */
 export class KnownObjects {
   private readonly slots = new Map<object, number>();
   private readonly free: number[] = [];
-  /** The state it was seen in last. */
+  /** By slot: the number of the last state in which the object was seen. */
   state = new Int32Array(ROOM_MIN);
-  /** Its place among the objects there. */
+  /** By slot: the object's position among the objects of the last state in which it was seen. */
   ordinal = new Int32Array(ROOM_MIN);
-  /** The state that referred to it more than once last. */
+  /** By slot: the number of the last state that referenced the object more than once. */
   sharedIn = new Int32Array(ROOM_MIN);
-  /** What such a state refers to it by, or `NONE`. Of a record: its number. */
+  /** By slot: the id of an object that is referenced more than once, or a record's id, or `NONE`. */
   id = new Int32Array(ROOM_MIN);
-  /** Of a record, else `NONE`. */
+  /** By slot: a record's kind, or `NONE` if the object is not a record. */
   kind = new Int8Array(ROOM_MIN);
 
   get size(): number {
     return this.slots.size;
   }
 
-  /** Its slot, or `NONE`. */
+  /** Returns an object's slot, or `NONE`. */
   find(object: object): number {
     return this.slots.get(object) ?? NONE;
   }
 
-  /** A slot for one that is met for the first time. */
+  /** Allocates a slot for an object that is seen for the first time. */
   add(object: object, state: number): number {
     const slot = this.free.pop() ?? this.slots.size;
     if (slot === this.state.length) this.grow();
@@ -42,7 +42,7 @@ export class KnownObjects {
     return slot;
   }
 
-  /** Forgets those that `isGone` says yes to. */
+  /** Forgets the objects for whose slots `isGone` returns true. */
   sweep(isGone: (slot: number) => boolean): void {
     for (const [object, slot] of this.slots) {
       if (!isGone(slot)) continue;

@@ -1,11 +1,11 @@
 import type { ByteReader, ByteWriter } from './bytes.ts';
 
-/** Letters that are read at once. */
+/** The most characters that are decoded in one chunk. */
 const LETTERS_MAX = 256;
-/** A list for each length, used again and again: to spread an array of bytes takes ten times as long. */
+/** One reusable array for each chunk length. Spreading a typed array instead takes ten times as long. */
 const LETTERS: number[][] = [];
 
-/** A string of so many letters, in few pieces: one that is put together letter by letter takes fifty times its length. */
+/** Reads a string of `count` characters in a few chunks. A string built one character at a time takes fifty times its length in memory. */
 export function readLetters(from: ByteReader, count: number, isWide: boolean): string {
   let text = '';
   for (let left = count; left > 0; left -= LETTERS_MAX) {
@@ -18,7 +18,7 @@ export function readLetters(from: ByteReader, count: number, isWide: boolean): s
   return text;
 }
 
-/** The letters of a text at `[from, to)`. */
+/** Writes the characters `[from, to)` of a text: as varints if `isWide`, and otherwise as bytes. */
 export function writeLetters(text: string, from: number, to: number, isWide: boolean, out: ByteWriter): void {
   for (let i = from; i < to; i++) {
     const code = text.charCodeAt(i);
@@ -27,7 +27,7 @@ export function writeLetters(text: string, from: number, to: number, isWide: boo
   }
 }
 
-/** True when a letter takes more than a byte. */
+/** True if any character of the text needs more than one byte. */
 export function isWideText(text: string): boolean {
   for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 0xff) return true;
   return false;

@@ -1,15 +1,18 @@
 /*
- * Lists that are mostly empty. Thousands of peers have a dozen each: with one empty list for all, a look at an idle peer
- * reads no further memory. Whoever keeps such a list stores what these functions return.
+ * Helpers for lists that are mostly empty. Thousands of peers have a dozen each: with one shared empty list, checking an idle peer reads no
+ * further memory. The caller must store the list that these functions return.
  */
 
-/** Cut from a list of objects: a literal `[]` is a list of integers to V8, and code that meets both kinds is slower. */
+/**
+ * The shared empty list. It is sliced from a list of objects, because V8 types a literal `[]` as a list of integers, and code that sees
+ * both kinds is slower.
+ */
 export const EMPTY = [null as never].slice(1) as readonly never[];
 
-/** With one more at its end. A longer list grows in place. */
+/** Returns the list with `item` appended. A list of two or more items grows in place. */
 export function pushed<T>(list: readonly T[], item: T): T[] {
   if (list.length === 0) return [item];
-  // `push` would make room for seventeen.
+  // Avoid `push` here, which would make V8 allocate room for seventeen items.
   if (list.length === 1) return [list[0] as T, item];
   (list as T[]).push(item);
   return list as T[];

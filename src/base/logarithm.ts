@@ -1,10 +1,13 @@
 import { assert } from './assert.ts';
 
 const LN_2 = 0.6931471805599453;
-/** The series' argument is at most 1/5, so the term after these is below the last bit. */
+/** The number of series terms. The series' argument is at most 1/5, so the next term would be below the last bit. */
 const TERMS = 12;
 
-/** The natural logarithm by `+ − × ÷` alone, which every engine rounds alike. The built-in one differs in the last bit. */
+/**
+ * The natural logarithm, computed with `+ − × ÷` alone, which all JavaScript engines round alike. The built-in one differs between them in
+ * the last bit.
+ */
 export function ln(x: number): number {
   assert(x > 0 && x < Infinity, 'a logarithm needs a positive, finite number');
   let mantissa = x;

@@ -1,22 +1,25 @@
 import { RECENTS } from './pack-code.ts';
 
-/** Places of four bytes each, by a hash of the bytes that follow. */
+/** The match finder's hash table has 2^SLOT_BITS slots. Each holds a four-byte position, keyed by a hash of the bytes at that position. */
 const SLOT_BITS = 17;
-/** Bytes that the hash is made of. */
+/** The number of bytes hashed at each position. */
 const HASHED = 6;
-/** Of the first part, every so-manieth place can be found by its hash; what lies between is found from there backwards. */
+/** Only one in this many positions of the base is indexed. A match that starts between two of them is found by extending it backwards. */
 const STRIDE = 4;
-/** And of what was copied. */
+/** Only one in this many positions inside a copied range is indexed. */
 const COPY_STRIDE = 8;
-/** Bits that it takes to name a copy: from the same place, as far back as one of the last ones began, newest first, or elsewhere. */
+/**
+ * The estimated cost of a copy in bits, by its source: the same position of the base (home), a recent distance (newest first), or
+ * elsewhere.
+ */
 const HOME_BITS = 8;
 const RECENT_BITS = [12, 14, 15, 15] as const satisfies { readonly length: typeof RECENTS };
 const ELSEWHERE_BITS = 27;
-/** A copy this long needs no better one, and saves more than any that is shorter. */
+/** A match of this many bytes ends the search, and ranks above any shorter match. */
 const LONG = 48;
 const ALWAYS = 10_000;
 
-/** How far back the last copies began, each once, newest first; 0: there was none. */
+/** The distances of the most recent copies, without duplicates, newest first. 0 marks an unused entry. */
 export class RecentDistances {
   private readonly list = RECENT_BITS.map(() => 0);
 
@@ -24,7 +27,7 @@ export class RecentDistances {
     return this.list[place] as number;
   }
 
-  /** Which of them it is; `RECENTS`: none. */
+  /** Returns the index of a distance in the list, or `RECENTS` if it is absent. */
   find(distance: number): number {
     let place = 0;
     while (place < RECENTS && this.list[place] !== distance) place++;
@@ -38,22 +41,22 @@ export class RecentDistances {
   }
 }
 
-/** Space for the places of what has been there. */
+/** Allocates the hash table in which `Matches` indexes earlier positions. */
 export function newSlots(): Int32Array {
   return new Int32Array(1 << SLOT_BITS);
 }
 
-/** Finds what has been there before in a growing part of `all`. */
+/** An LZ77 match finder: for a position in `all`, finds an earlier occurrence of the same bytes. */
 export class Matches {
-  /** Of what was found: how long it is, and how far back. */
+  /** The length of the match that `find` found. `distance` is how far back it starts. */
   length = 0;
   distance = 0;
-  /** Bits that it saves. */
+  /** The bits that the best match so far saves over literal bytes. */
   private gain = 0;
 
   /**
-   * The first `known` bytes have been there. `slots`: as {@link newSlots} made them, and of nobody else any more. `bitsOf`: what
-   * the bytes from one place to another, in one section or the next, would take if they were fresh.
+   * The first `known` bytes of `all` are the base. `slots` comes from {@link newSlots}, and must not be in use elsewhere. `bitsOf` returns
+   * the cost of a range as literal bytes; the range may extend into the next section.
    */
   constructor(
     private readonly all: Uint8Array,
@@ -65,7 +68,7 @@ export class Matches {
     this.note(0, known, STRIDE);
   }
 
-  /** True when a copy is worth it at `at`. `home`: how far back the same place of the base lies. */
+  /** True if a match at `at` saves bits. `home` is the distance back to the same position of the base. */
   find(at: number, home: number, recents: RecentDistances): boolean {
     this.gain = 0;
     this.offer(at, home, HOME_BITS);
@@ -82,7 +85,7 @@ export class Matches {
     return this.gain > 0;
   }
 
-  /** How much further forward the copy found for `at` can begin, but not before `start`. */
+  /** Returns by how many bytes the match found at `at` extends backwards, but not before `start`. */
   before(at: number, start: number): number {
     const { all, distance } = this;
     let count = 0;
@@ -95,7 +98,7 @@ export class Matches {
     return count;
   }
 
-  /** What was copied has been there too. */
+  /** Indexes a range that was just copied, so that later matches can refer to it. */
   copied(from: number, to: number): void {
     this.note(from + 1, to, COPY_STRIDE);
   }

@@ -5,42 +5,42 @@ import { RecordList } from './record-list.ts';
 import { Rng } from './rng.ts';
 import type { Shape } from './shapes.ts';
 
-/** So many times as many objects as one state has may be remembered, though they are gone. */
+/** The table of reused objects is reset once it has this many times as many entries as the last state used. */
 const GONE_MAX = 1.5;
 
 /**
- * A state that is given up: what is read in its place may be made of its objects, each of them once unless it never changes. An
- * object in the same place is mostly of the same kind, and often the same.
+ * Hands out the objects of a discarded state for reuse by the state that is read in its place. Each is reused at most once, unless it is
+ * immutable. The object at the same position usually has the same type, and often the same contents.
  */
 export class ObjectReuse {
-  /** For which state each was taken last: most are taken again and again, so the table stays as it is. */
+  /** For each object, the last state that reused it. Most objects are reused for every state, so the table rarely changes. */
   private taken = new Map<unknown, { state: number }>();
   private state = 0;
   private count = 0;
 
-  /** What is in `common` belongs to other states too. */
+  /** Objects in `common` also belong to other states, and are never reused. */
   constructor(private readonly common: { has(value: unknown): boolean }) {}
 
-  /** Everything may be taken once again. */
+  /** Starts a new state, for which every object may be reused once more. */
   begin(): void {
     if (this.taken.size > GONE_MAX * this.count) this.taken = new Map();
     this.state++;
     this.count = 0;
   }
 
-  /** What was taken is not held any more. */
+  /** Drops all references to the reused objects. */
   forget(): void {
     this.taken = new Map();
   }
 
-  /** An object of this shape to write to, or to go on with as it is where such objects never change; else null. */
+  /** Returns `value` if it has this shape and can be reused: to be overwritten or, if the shape is immutable, kept as it is. Otherwise null. */
   fields(value: unknown, { proto, keys, isFixed }: Shape): Fields | null {
     if (typeof value !== 'object' || value === null) return null;
     if (Object.getPrototypeOf(value) !== proto || !hasKeys(value, keys)) return null;
     return isFixed ? (value as Fields) : this.take(value as Fields);
   }
 
-  /** What stands in its fields, for an object of another shape in its place. */
+  /** Returns the fields of `value`, so that an object of another shape at the same position can reuse their contents. */
   fieldsOfOther(value: unknown): Readonly<Fields> {
     return typeof value === 'object' && value !== null && !(value instanceof Shared)
       ? (value as Fields)
@@ -71,7 +71,10 @@ export class ObjectReuse {
     return value instanceof Rng ? this.take(value) : null;
   }
 
-  /** Nothing can freeze it, so it belongs to one state: what holds it copies it. */
+  /**
+   * Returns `value` for reuse if it is a typed array of this kind and length. A typed array cannot be frozen, so it belongs to one state:
+   * its owner copies it.
+   */
   integers(value: unknown, kind: (typeof INTEGER_ARRAYS)[number], length: number): Integers | null {
     return value instanceof kind && value.length === length ? this.take(value) : null;
   }

@@ -1,13 +1,16 @@
 import type { BitReader } from './bits.ts';
 import { PrefixCode } from './prefix-code.ts';
 
-/** Whole numbers up to here are symbols of their own; above, each power of two has two symbols, which the lower bits follow. */
+/** Each integer below this has its own symbol. From here on, each power of two has two symbols, followed by the number's lower bits. */
 const PLAIN = 16;
 const PLAIN_BITS = 4;
 const NUMBER_BITS = 30;
 export const NUMBERS = PLAIN + 2 * (NUMBER_BITS - PLAIN_BITS);
 const BYTES = 256;
-/** Names of distances: to the same place of the base, the recent ones, to elsewhere in the target, to elsewhere in the base. */
+/**
+ * The distance symbols, in order: the same position of the base (home), the recent distances, elsewhere in the target, elsewhere in the
+ * base.
+ */
 export const HOME = 0;
 export const FIRST_RECENT = 1;
 export const RECENTS = 4;
@@ -15,22 +18,25 @@ export const FIRST_OWN = FIRST_RECENT + RECENTS;
 export const FIRST_OF_BASE = FIRST_OWN + NUMBERS;
 const DISTANCES = FIRST_OF_BASE + NUMBERS;
 
-/** A section has a code of its own for what that makes shorter by so many bits in each difference: a code takes memory, too. */
+/** A section gets its own prefix code only if that saves more than this many bits per delta, because a code takes memory too. */
 const OWN_SAVES_BITS = 8;
 
-/** What the parts of a difference are written by in one section. */
+/** The prefix codes for one section of a delta: for counts of literal bytes (`fresh`), copy lengths, and the literal bytes themselves. */
 export interface SectionCode {
   readonly fresh: PrefixCode;
   readonly length: PrefixCode;
   readonly byte: PrefixCode;
-  /** A fresh byte is told by how much it is more than the one at the same place of the base: numbers that count on are alike then. */
+  /**
+   * True if a literal byte is coded as its difference from the base's byte at the same position. Counters that advance together then give
+   * equal symbols.
+   */
   readonly hasSteps: boolean;
 }
 
-/** What differences are written by: in each section, what came there often is short. */
+/** The set of prefix codes with which deltas are written. In each section, the symbols that were frequent there get short code words. */
 export class PackCode {
   readonly distance: PrefixCode;
-  /** Of sections in a row that are as long as in the base, and of how much longer the next one is. */
+  /** The code for the number of consecutive sections that have the same size as in the base. `size` codes how much the next one has grown. */
   readonly sameSize: PrefixCode;
   readonly size: PrefixCode;
   private readonly common: SectionCode;
@@ -55,16 +61,16 @@ export class PackCode {
   }
 }
 
-/** How often each symbol came in a section. */
+/** How often each symbol occurred in one section of the deltas. */
 interface Counts {
   readonly fresh: Uint32Array;
   readonly length: Uint32Array;
   readonly bytes: Uint32Array;
-  /** The same bytes, as steps. */
+  /** Counts of the literal bytes as differences from the base's bytes. */
   readonly steps: Uint32Array;
 }
 
-/** How often each symbol came. */
+/** Symbol frequencies over several deltas, from which a `PackCode` is built. */
 export class Statistics {
   differences = 0;
   readonly all = newCounts();
@@ -73,7 +79,7 @@ export class Statistics {
   readonly sameSize = new Uint32Array(NUMBERS);
   readonly size = new Uint32Array(NUMBERS);
 
-  /** Those of a section, which are to be noted in `all`, too. */
+  /** Returns the counts of one section. The caller must also count each symbol in `all`. */
   of(section: number): Counts {
     this.sections[section] ??= newCounts();
     return this.sections[section];
@@ -84,7 +90,7 @@ export function count(counts: Uint32Array, symbol: number): void {
   counts[symbol] = (counts[symbol] as number) + 1;
 }
 
-/** The symbol of a number ≥ 0. */
+/** Returns the prefix-code symbol for an integer ≥ 0. */
 export function symbolOf(value: number): number {
   if (value < PLAIN) return value;
   const bits = extraBits(value);
@@ -92,7 +98,7 @@ export function symbolOf(value: number): number {
   return PLAIN + 2 * (bits + 1 - PLAIN_BITS) + ((value >> bits) & 1);
 }
 
-/** How many of the lowest bits follow its symbol. */
+/** Returns how many low bits of an integer are written after its symbol. */
 export function extraBits(value: number): number {
   return value < PLAIN ? 0 : 30 - Math.clz32(value);
 }
@@ -103,7 +109,7 @@ export function numberOf(symbol: number, from: BitReader): number {
   return ((2 | (symbol & 1)) << bits) | from.read(bits);
 }
 
-/** Each as in `common` where another one would save less. */
+/** Builds a section's prefix codes. Each falls back to the one in `common` unless it saves more than `savesBits`. */
 function sectionCode(counts: Counts, common: SectionCode, savesBits: number): SectionCode {
   const fresh = codeOf(counts.fresh, common.fresh, savesBits);
   const length = codeOf(counts.length, common.length, savesBits);
@@ -127,7 +133,7 @@ function newCounts(): Counts {
   };
 }
 
-/** Before anything came: small numbers come more often, and bytes as they like. */
+/** The frequencies assumed before any delta was seen: small numbers are more frequent, and bytes are uniform. */
 function firstGuess(): Statistics {
   const guess = new Statistics();
   const { all, distance, sameSize, size } = guess;

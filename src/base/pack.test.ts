@@ -25,7 +25,7 @@ function noise(rng: Rng, length: number, symbols: number): Uint8Array {
   return Uint8Array.from({ length }, () => rng.below(symbols));
 }
 
-/** Some bytes changed, some taken out, some put in. */
+/** Returns a copy with some bytes randomly changed, removed and inserted. */
 function edited(bytes: Uint8Array, rng: Rng): Uint8Array {
   const list = [...bytes];
   for (let i = rng.below(30); i > 0; i--) {
@@ -35,13 +35,13 @@ function edited(bytes: Uint8Array, rng: Rng): Uint8Array {
   return Uint8Array.from(list);
 }
 
-/** Cut into a few parts. */
+/** Splits the bytes into a few random sections. */
 function cut(bytes: Uint8Array, rng: Rng): Sections {
   const ends = Array.from({ length: rng.below(5) }, () => rng.below(bytes.length + 1)).sort((a, b) => a - b);
   return { bytes, ends: [...ends, bytes.length] };
 }
 
-/** What counts on, by the same step everywhere, and what does not, each in its own section. */
+/** Returns two sections: one of counters that all advance by the same step, and one of constant bytes. */
 function counted(start: Uint8Array, at: number): Sections {
   const steps = [...start].map((byte) => (byte + at * 5) % 256);
   const same = Array.from({ length: 500 }, (_, i) => i % 251);
@@ -61,7 +61,7 @@ test('what was packed comes back, whatever the base is', () => {
     const target = cut(bytes, rng);
     const packed = packer.pack(target, base);
     expect(unpack(packed, base, room)).toEqual(target);
-    // What lies in the room is the base of what comes there next.
+    // The result in the scratch buffer serves as the base for the next unpack into the same buffer.
     const next = cut(edited(bytes, rng), rng);
     const packedNext = packer.pack(next, target);
     expect(unpack(packedNext, unpack(packed, base, room), room)).toEqual(next);

@@ -21,20 +21,23 @@ import { ScratchBuffer } from './scratch-buffer.ts';
 import type { Sections } from './sections.ts';
 import { startOf } from './sections.ts';
 
-/** A code is made after so many differences, and after each so many times as many, by the half that came last. */
+/**
+ * The packer first builds a code after this many deltas, and again each time the count has grown `LEARN_AGAIN`-fold. It learns from the
+ * latest half of the deltas.
+ */
 const LEARN_FIRST = 16;
 const LEARN_AGAIN = 8;
 const SLOTS = newSlots();
 const PACKED = new ScratchBuffer();
 
-/** A difference, and what it was written by. */
+/** A compressed delta, and the code needed to decode it. */
 export interface Packed {
   readonly bytes: Uint8Array;
   readonly code: PackCode;
 }
 
 interface Piece {
-  /** Bytes before the copy that have not been there. */
+  /** The number of literal bytes before the copy. */
   readonly fresh: number;
   readonly length: number;
   readonly distance: number;
@@ -43,29 +46,29 @@ interface Piece {
 interface Plan {
   readonly pieces: readonly Piece[];
   readonly code: PackCode;
-  /** Base and target; until the next one is made. */
+  /** The base followed by the target. Valid only until the next plan is made. */
   readonly all: Uint8Array;
 }
 
-/** Told of all that is written, in order. */
+/** Receives every value of a delta in the order of writing, to encode or to count it. */
 interface Visitor {
   size(value: number): void;
   sameSize(value: number): void;
   fresh(section: number, value: number): void;
   byte(section: number, byte: number, step: number): void;
   length(section: number, value: number): void;
-  /** `others`: the first symbol of distances of this sort. */
+  /** Receives a copy's distance. `others` is the first symbol for this class of distance. */
   distance(others: number, value: number): void;
 }
 
 /**
- * Each `target` as a list of pieces that are copied from its base or from `target` itself, with the bytes between them. Two states
- * of one run differ in little, and mostly in place:
+ * A delta compressor. It encodes each `target` as copies from its base or from `target` itself, with literal bytes between them. Two states
+ * of one run differ little, and mostly in place:
  *
- *     base ┊ target …           piece   count of fresh bytes, these bytes, length of the copy, and how far back it begins:
+ *     base ┊ target …           piece   count of literal bytes, these bytes, length of the copy, and how far back it begins:
  *       ◀──── distance ────┤            at the same place of the same section, as one of the last four, or elsewhere
  *
- * What is packed by one packer is alike: it learns how often what comes in which section, so no difference has to say that.
+ * The inputs of one packer are similar, so it learns each section's symbol frequencies, and no delta has to carry a code table.
  */
 export class Packer {
   private code = new PackCode(null);
@@ -139,7 +142,10 @@ function counterOf(statistics: Statistics): Visitor {
   };
 }
 
-/** What {@link Packer.pack} was given, with the same base; it stays in `room` until that is used again. The base may lie there too. */
+/**
+ * Decodes the target of {@link Packer.pack}, given the same base. The result is valid until `room` is used again. The base may itself be in
+ * `room`.
+ */
 export function unpack({ bytes, code }: Packed, base: Sections, room: ScratchBuffer): Sections {
   const from = new BitReader(bytes);
   const start = base.bytes.length;
@@ -177,7 +183,10 @@ function readDistance(from: BitReader, code: PackCode, home: number, recents: Re
   return home + signedOf(numberOf(symbol - FIRST_OF_BASE, from));
 }
 
-/** Goes through a target: in which section it is, what that is written by, and how far back the same place of the base lies. */
+/**
+ * A cursor over the target. It tracks the current section, that section's code, and the distance back to the same position of the base
+ * (`home`).
+ */
 class Places {
   section = 0;
   home: number;
@@ -196,12 +205,12 @@ class Places {
     this.home = this.start;
   }
 
-  /** What stands there in the base. */
+  /** Returns the base's byte at the position that corresponds to `at`. */
   byteAtHome(all: Uint8Array, at: number): number {
     return this.home > 0 ? (all[at - this.home] as number) : 0;
   }
 
-  /** What these bytes of this section, the last of which may already lie in others, would take if they were fresh. */
+  /** Returns the cost in bits of a range as literal bytes, in the current section's code even if the range extends past that section. */
   bitsOf(all: Uint8Array, from: number, to: number): number {
     const { byte: by, hasSteps } = this.code;
     let bits = 0;
@@ -212,7 +221,7 @@ class Places {
     return bits;
   }
 
-  /** Forwards. */
+  /** Moves the cursor forward to offset `at` of the target. */
   goTo(at: number): void {
     if (at < this.end) return;
     const { ends, base } = this;
@@ -224,7 +233,7 @@ class Places {
   }
 }
 
-/** The last one has no length. */
+/** Splits the target into pieces, each of literal bytes and a copy. The last piece's copy has length 0. */
 function planOf(target: Sections, base: Sections, code: PackCode): Plan {
   const start = base.bytes.length;
   const all = PACKED.begin(base.bytes, target.bytes.length);
@@ -282,7 +291,7 @@ function visit({ pieces, all, code }: Plan, target: Sections, base: Sections, vi
   }
 }
 
-/** Most sections are as long as in the base. */
+/** Visits the section sizes as differences from the base's, run-length coded because most are unchanged. */
 function visitEnds(target: Sections, base: Sections, visitor: Visitor): void {
   const { ends } = target;
   visitor.size(ends.length);
@@ -321,7 +330,7 @@ function sizeOf(of: Sections, section: number): number {
   return end === undefined ? 0 : end - startOf(of, section);
 }
 
-/** Byte by byte where it is short or reads what it has just written. */
+/** Copies `length` bytes from `distance` back. Goes byte by byte if the copy is short or overlaps its source. */
 function copyWithin(bytes: Uint8Array, at: number, length: number, distance: number): void {
   if (length < 48 || distance < length)
     for (let i = at; i < at + length; i++) bytes[i] = bytes[i - distance] as number;

@@ -3,7 +3,7 @@ import { BitReader, BitWriter } from './bits.ts';
 import { PrefixCode } from './prefix-code.ts';
 import { Rng } from './rng.ts';
 
-/** As many of each symbol as `counts` says, in an order of chance, written and read again by `code`; how many bytes they took. */
+/** Writes each symbol as often as `counts` says, in random order, and reads them back with `code`. Returns the size in bytes. */
 function bytesFor(
   counts: readonly number[],
   rng: Rng,
@@ -21,7 +21,7 @@ function bytesFor(
   const from = new BitReader(bytes);
   expect(symbols.map(() => code.read(from))).toEqual(symbols);
   expect(from.read(9)).toBe(0x155);
-  // Behind the last bit there are a few that only a reader looks at.
+  // The writer pads its output with a few bits, so that the reader can peek past the end.
   const bits = code.bitsOfAll(Uint32Array.from(counts)) + 9;
   expect(bytes.length - Math.ceil(bits / 8)).toBeLessThan(4);
   return bytes.length;
@@ -39,7 +39,7 @@ describe('a prefix code', () => {
   const rng = Rng.fromSeed(5);
 
   test('gives back what was written, in about as many bits as chance allows', () => {
-    // Half of all, a quarter of all, …: one bit, two bits, … each.
+    // Symbols with frequencies of a half, a quarter, … should take one bit, two bits, ….
     const halves = [4_096, 2_048, 1_024, 512, 256, 128, 64, 64];
     const bits = halves.reduce((sum, count, i) => sum + count * Math.min(7, i + 1), 0);
     expect(bytesFor(halves, rng)).toBeLessThan((bits / 8) * 1.02);
@@ -53,7 +53,7 @@ describe('a prefix code', () => {
   test('has a word for a symbol that is alone, for those that never came, and none that is too long', () => {
     expect(bytesFor([0, 0, 500, 0], rng)).toBeLessThan(500 / 8 + 12);
     bytesFor([0, 0, 0], rng);
-    // Weights like these make the deepest tree there is.
+    // Fibonacci weights make the deepest possible Huffman tree.
     const fibonacci = [1, 1];
     while (fibonacci.length < 20) fibonacci.push((fibonacci.at(-1) ?? 0) + (fibonacci.at(-2) ?? 0));
     bytesFor(fibonacci, rng);
@@ -68,7 +68,7 @@ describe('a prefix code', () => {
   });
 
   test('finds bits that no writer wrote', () => {
-    // A symbol that is alone and the one for all others: one bit each would do, but nothing says that both are there.
+    // With no counts, only the escape symbol has a code word, of one bit, so the other value of that bit is invalid.
     const code = new PrefixCode(Uint32Array.from([0, 0, 0, 0]));
     const out = new BitWriter();
     code.write(2, out);

@@ -1,33 +1,36 @@
 import { assert } from './assert.ts';
 import type { BitReader, BitWriter } from './bits.ts';
 
-/** Longest code word. */
+/** The maximum length of a code word, in bits. */
 const WORD_BITS_MAX = 12;
-/** Words up to here are read by looking into a table once; it would be large for the few longer ones. */
+/** Code words of up to this many bits are decoded by one table lookup. A table for the few longer words would be large. */
 const QUICK_BITS = 9;
-/** In an entry of the table: the word's length. */
+/** The number of low bits of a table entry that hold the code word's length. */
 const LENGTH_BITS = 4;
 
-/** How much more than what never came something counts that came once. */
+/** The weight of one occurrence of a symbol, relative to the minimum weight of the escape symbol. */
 const SEEN = 16;
 
 /**
- * A prefix code after Huffman: what came often takes few bits. The words follow from their lengths (shorter ones first, then by
- * symbol). What never came is announced by one more symbol, and written as it is.
+ * A canonical Huffman code: frequent symbols take few bits, and the code words follow from their lengths (shorter first, then by symbol). A
+ * symbol that was never counted is written as an escape symbol, followed by its plain bits.
  */
 export class PrefixCode {
   private readonly lengths: Uint8Array;
   private readonly words: Uint16Array;
-  /** By the next bits: the symbol and, lowest, its word's length; 0 where no short word begins like that. */
+  /**
+   * The decoding table, indexed by the next bits. An entry holds the symbol and, in its low bits, the code word's length; 0 if no short
+   * word matches.
+   */
   private readonly table = new Uint16Array(1 << QUICK_BITS);
-  /** By length and word: the symbols of the longer ones. */
+  /** The symbols whose code words are too long for the table, keyed by word and length. */
   private readonly longer: ReadonlyMap<number, number> | null;
 
-  /** The symbol that announces others. */
+  /** The escape symbol, which precedes a symbol that has no code word. */
   private readonly never: number;
   private readonly plainBits: number;
 
-  /** How often each symbol came. */
+  /** `counts` says how often each symbol occurred. */
   constructor(counts: Uint32Array) {
     this.never = counts.length;
     this.plainBits = 32 - Math.clz32(counts.length - 1);
@@ -46,13 +49,13 @@ export class PrefixCode {
     this.longer = longer.size > 0 ? longer : null;
   }
 
-  /** Bits that it takes to write it. */
+  /** Returns the number of bits needed to write a symbol. */
   bitsOf(symbol: number): number {
     const bits = this.lengths[symbol] as number;
     return bits > 0 ? bits : (this.lengths[this.never] as number) + this.plainBits;
   }
 
-  /** Bits that it takes to write each symbol so often. */
+  /** Returns the number of bits needed to write each symbol as often as `counts` says. */
   bitsOfAll(counts: Uint32Array): number {
     return counts.reduce((sum, count, symbol) => sum + count * this.bitsOf(symbol), 0);
   }
@@ -87,7 +90,7 @@ export class PrefixCode {
   }
 }
 
-/** With one more, for what never came. */
+/** Returns each symbol's weight, with one more weight at the end for the escape symbol. */
 function weightsOf(counts: Uint32Array): Uint32Array {
   const weights = new Uint32Array(counts.length + 1);
   let sum = 0;
@@ -99,7 +102,10 @@ function weightsOf(counts: Uint32Array): Uint32Array {
   return weights;
 }
 
-/** Of each symbol's word; 0 for what never came. Where one gets too long, rare symbols count as less rare. */
+/**
+ * Returns the length of each symbol's code word; 0 if its weight is 0. If a word is too long, the weights are flattened and the tree is
+ * rebuilt.
+ */
 function lengthsOf(expected: Uint32Array): Uint8Array {
   let weights = expected;
   for (;;) {
@@ -109,14 +115,14 @@ function lengthsOf(expected: Uint32Array): Uint8Array {
   }
 }
 
-/** The two lightest nodes get a parent until one is left; a symbol's depth below it is the length of its word. */
+/** Huffman's algorithm: joins the two lightest nodes until one is left. Returns each symbol's depth, which is the length of its code word. */
 function treeDepths(weights: Uint32Array): Uint8Array {
   const depths = new Uint8Array(weights.length);
   const leaves = [...weights.keys()].filter((symbol) => (weights[symbol] as number) > 0);
   leaves.sort((a, b) => (weights[a] as number) - (weights[b] as number) || a - b);
   const nodes = leaves.map((symbol) => weights[symbol] as number);
   const parents: number[] = [];
-  // Leaves ascend, and so do the parents made of them: the lightest is first among one or the other.
+  // Leaves and inner nodes are both in ascending order of weight, so the lightest node is at the front of one of the two queues.
   let leaf = 0;
   let inner = leaves.length;
   const lightest = (): number => {
@@ -130,12 +136,12 @@ function treeDepths(weights: Uint32Array): Uint8Array {
   const below = new Uint8Array(nodes.length);
   for (let node = nodes.length - 2; node >= 0; node--)
     below[node] = (below[parents[node] as number] as number) + 1;
-  // A symbol that is alone needs a word too.
+  // A lone symbol has depth 0, but still needs a one-bit code word.
   for (const [i, symbol] of leaves.entries()) depths[symbol] = Math.max(1, below[i] as number);
   return depths;
 }
 
-/** As they are written: the first bit is the lowest. */
+/** Assigns the canonical code words, bit-reversed because the stream is written lowest bit first. */
 function wordsOf(lengths: Uint8Array): Uint16Array {
   const words = new Uint16Array(lengths.length);
   let next = 0;

@@ -1,6 +1,6 @@
 import { Shared } from './shared.ts';
 
-/** Every object and function that can be reached, but nothing behind a `Shared` one. */
+/** Returns every object and function that is reachable from `root`, without looking inside `Shared` objects. */
 export function reachable(root: object): Set<unknown> {
   const found = new Set<unknown>();
   const waiting: unknown[] = [root];

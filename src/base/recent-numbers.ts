@@ -1,14 +1,17 @@
 const KEPT = 12;
-/** How far a number may be from one of the last: what is on its way is often one or two. */
+/**
+ * The largest difference from a recent number that still gets a short code. Related counters are often one or two apart, by what is in
+ * flight.
+ */
 const REACH = 2;
 const NEIGHBOURS = 2 * REACH + 1;
-/** So many short names there are. */
+/** The number of short codes for numbers that are close to a recent one. */
 export const NEAR_NAMES = KEPT * NEIGHBOURS;
 const NOT_NEAR = -1;
 
 /**
- * The last large numbers of a state. Where one counts on, many do: a log's last index, what is committed, applied, persisted and known
- * of each follower. Told by how they are related, all but the first of them stay as they were.
+ * The last few large numbers written in a state. Many counters advance together: a log's last, committed, applied and persisted index, and
+ * each follower's. Coded relative to each other, all but the first keep the same bytes from state to state.
  */
 export class RecentNumbers {
   private readonly numbers: number[] = Array.from({ length: KEPT }, () => NaN);
@@ -24,7 +27,7 @@ export class RecentNumbers {
     this.next = (this.next + 1) % KEPT;
   }
 
-  /** The short name of a number that is close to one of the last, else −1. */
+  /** Returns the short code of a number that is close to a recent one, or −1. */
   nameOf(value: number): number {
     for (let age = 0; age < KEPT; age++) {
       const apart = value - this.at(age);
@@ -33,7 +36,7 @@ export class RecentNumbers {
     return NOT_NEAR;
   }
 
-  /** The number with this short name. */
+  /** Returns the number for a short code from `nameOf`. */
   named(name: number): number {
     const apart = (name % NEIGHBOURS) - REACH;
     return this.at(Math.floor(name / NEIGHBOURS)) + apart;

@@ -7,7 +7,7 @@ interface Item {
   readonly value: number;
 }
 
-/** Keeps items by number, and says of each one it gave away that it reads the same. */
+/** A record store for tests. It keeps items by id, returns an equal copy on each read, and counts the reads. */
 class Shelf implements Records {
   readonly all: Item[] = [];
   asked = 0;
@@ -56,7 +56,7 @@ test('equals a plain list while it is written down, read back and copied', () =>
     } else if (action === 6) {
       list.number(shelf, (item) => ({ id: shelf.add(item), kind: 1 }));
       const ids = twin.map((_, place) => list.numberAt(place));
-      // Into another list that is given up, or in place.
+      // Restore the ids either into another, discarded list or in place.
       if (rng.chance(1, 2)) list = rng.chance(1, 2) ? list.clone() : new RecordList<Item>();
       list.become(shelf, 1, ids.length);
       ids.forEach((id, place) => list.setNumber(place, id));

@@ -1,43 +1,43 @@
 import { assert } from './assert.ts';
 
-/** Keeps objects that never change, of several kinds, apart from the states that refer to them. */
+/** A store for immutable objects (records) of several kinds, kept apart from the serialised states that refer to them. */
 export interface Records {
-  /** Keeps it under a number. */
+  /** Stores a record and returns its id. */
   add(record: object, kind: number): number;
-  /** It, or something that reads the same. */
+  /** Returns the record with this id, or a proxy whose fields read the same. */
   get(id: number, kind: number): object;
-  /** A plain object with the fields of a record. */
+  /** Returns the record with this id as a plain object. */
   read(id: number): object;
-  /** Of something that `get` returned; null for anything else. */
+  /** Returns the id and kind of an object that `get` returned; null for any other object. */
   find(object: object): Kept | null;
 }
 
-/** What a record is kept as. */
+/** The id and kind under which a record is stored. */
 export interface Kept {
   readonly id: number;
   readonly kind: number;
 }
 
-/** Items are dropped from the front of the array in bulk: only once this many are dead. */
+/** Dropped items are removed from the front of the array in bulk, only once there are this many. */
 const SHIFT_MIN = 64;
 
 /**
- * A list of records of one kind, of which a state holds many and few are looked at: a log. An item that is kept elsewhere has a number
- * there; one that was read from a state is only its number until somebody asks for it.
+ * A long list of records of one kind, of which few are ever read, such as a Raft log. An item that is in the record store has an id there.
+ * After a state is restored, an item is only its id until it is first accessed.
  *
- *     items   ∅  ∅  ∅  a  b  c  d  e        a … e: here; ∅: asked for when it is wanted
- *     ids     7  8  9 12 13                 of the first ones
+ *     items   ∅  ∅  ∅  a  b  c  d  e        a … e: loaded; ∅: fetched on demand
+ *     ids     7  8  9 12 13                 only the first items have one
  *             └ head: the first that is not dropped
  */
 export class RecordList<T extends object> {
   private items: (T | null)[] = [];
   private ids: number[] = [];
   private head = 0;
-  /** True while the arrays are also another copy's: copy before writing. */
+  /** True while the arrays are shared with a clone, and must be copied before a write. */
   private shared = false;
-  /** Whose numbers they are. */
+  /** The record store that `ids` refer to. */
   private keeper: Records | null = null;
-  /** Of all of them. */
+  /** The record kind of all the list's items. */
   kind = -1;
 
   get length(): number {
@@ -49,7 +49,7 @@ export class RecordList<T extends object> {
     return this.items[at] ?? this.fetch(at);
   }
 
-  /** Those at `[from, to)`. */
+  /** Returns the items at `[from, to)`. */
   slice(from: number, to: number): T[] {
     const end = this.head + to;
     if (to - from === 1) return [this.at(from) as T];
@@ -63,7 +63,7 @@ export class RecordList<T extends object> {
     this.items.push(item);
   }
 
-  /** Forgets those from `length` on. */
+  /** Truncates the list to `length` items. */
   cut(length: number): void {
     if (length >= this.length) return;
     this.own();
@@ -72,7 +72,7 @@ export class RecordList<T extends object> {
     if (this.ids.length > end) this.ids.length = end;
   }
 
-  /** Forgets so many at the beginning. */
+  /** Removes the first `count` items. */
   drop(count: number): void {
     const head = this.head + count;
     const { length } = this.items;
@@ -80,12 +80,11 @@ export class RecordList<T extends object> {
     else this.head = head;
   }
 
-  /** Forgets all. */
   clear(): void {
     this.copyFrom(this.items.length);
   }
 
-  /** A copy that shares items; the arrays themselves are copied by whoever writes first. */
+  /** Returns a copy-on-write clone: the arrays are copied by whichever list writes first, and the items stay shared. */
   clone(): RecordList<T> {
     const copy = new RecordList<T>();
     copy.items = this.items;
@@ -98,7 +97,7 @@ export class RecordList<T extends object> {
     return copy;
   }
 
-  /** Gives each a number with this keeper, which `find` knows for those that have none yet. */
+  /** Gives every item an id in the record store `keeper`. `find` supplies the ids that are missing. */
   number(keeper: Records, find: (item: T) => Kept): void {
     if (this.keeper !== keeper) this.copyFrom(this.head, keeper);
     const { items, ids } = this;
@@ -110,12 +109,12 @@ export class RecordList<T extends object> {
     }
   }
 
-  /** After {@link number}. */
+  /** Returns the record id of the item at `place`. Valid only after {@link number}. */
   numberAt(place: number): number {
     return this.ids[this.head + place] as number;
   }
 
-  /** From here on it is so many records of a keeper; {@link setNumber} tells which ones. */
+  /** Resets the list to hold `count` records of the store `keeper`. The caller then sets each id with {@link setNumber}. */
   become(keeper: Records, kind: number, count: number): void {
     if (this.shared) {
       this.items = [];
@@ -129,13 +128,13 @@ export class RecordList<T extends object> {
     if (this.ids.length > count) this.ids.length = count;
   }
 
-  /** In order. */
+  /** Sets the record id of the item at `place`. Call this for each place in ascending order. */
   setNumber(place: number, id: number): void {
     this.items[place] = null;
     this.ids[place] = id;
   }
 
-  /** It stays here then; other copies may find it, too. */
+  /** Loads an item from the record store and caches it in `items`, where clones may see it too. */
   private fetch(at: number): T | undefined {
     const id = this.ids[at];
     if (id === undefined || this.keeper === null) return undefined;
@@ -148,7 +147,7 @@ export class RecordList<T extends object> {
     if (this.shared) this.copyFrom(this.head);
   }
 
-  /** Arrays of its own, without what lies before `head`. For another keeper nothing has a number. */
+  /** Gives the list its own arrays, without the items before `head`. If the record store changes, all ids are dropped. */
   private copyFrom(head: number, keeper = this.keeper): void {
     this.items = keeper === this.keeper ? this.items.slice(head) : this.slice(head - this.head, this.length);
     this.ids = keeper === this.keeper ? this.ids.slice(head) : [];

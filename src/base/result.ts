@@ -1,4 +1,4 @@
-/** An expected failure, for a person: at an edge (a link, a file, a flag) in one line. */
+/** An expected failure, meant for a person. For bad input (a link, a file, a flag), the error is one line. */
 export interface Failure<E = string> {
   readonly ok: false;
   /** What is wrong, where, and what was expected. */

@@ -1,14 +1,13 @@
 import { assert } from './assert.ts';
 
-/** Words that tell all of a stream; the last one counts its draws. */
+/** The number of 32-bit words in a random stream's state. The last word counts the draws. */
 export const RNG_WORDS = 4;
 
 const REROLL_DRAWS_MAX = 1_024;
 
 /**
- * A small deterministic random stream (sfc32: four 32-bit words, integer arithmetic only, so Node and
- * every browser agree). Streams are forked by name, not by order of creation: a part that is added to the
- * world re-rolls nothing else.
+ * A small deterministic random stream (sfc32: four 32-bit words, integer arithmetic only, so Node and every browser agree). Streams are
+ * forked by name, not by order of creation, so adding a component to the world changes no other component's draws.
  */
 export class Rng {
   private constructor(
@@ -62,7 +61,7 @@ export class Rng {
     const limit = 0x100000000 - (0x100000000 % n);
     let x = this.next();
     while (x >= limit) x = this.next();
-    // Without `trunc` V8 takes it for a fraction, and boxes every field that it goes into.
+    // Without `trunc`, V8 treats the result as a float, and boxes every field that it is stored in.
     return Math.trunc(x % n);
   }
 
@@ -82,7 +81,7 @@ export class Rng {
     for (let left = this.fork(`reroll/${salt}`).between(1, REROLL_DRAWS_MAX); left > 0; left--) this.next();
   }
 
-  /** Writes down where it stands: {@link RNG_WORDS} words from `at` on. */
+  /** Saves the stream's state as {@link RNG_WORDS} words, starting at index `at`. */
   save(words: Int32Array, at: number): void {
     words[at] = this.s0;
     words[at + 1] = this.s1;
@@ -90,7 +89,7 @@ export class Rng {
     words[at + 3] = this.counter;
   }
 
-  /** Goes to `draws` draws after what was saved at `at`. */
+  /** Restores the state that was saved at index `at`, and then advances by `draws` draws. */
   restore(words: Int32Array, at: number, draws: number): void {
     this.s0 = words[at] as number;
     this.s1 = words[at + 1] as number;
@@ -99,7 +98,7 @@ export class Rng {
     for (let i = 0; i < draws; i++) this.next();
   }
 
-  /** Draws since it was saved at `at`. */
+  /** Returns the number of draws since the stream's state was saved at index `at`. */
   drawsSince(words: Int32Array, at: number): number {
     const draws = (this.counter - (words[at + 3] as number)) | 0;
     assert(draws >= 0, 'a stream stands before where it was saved');

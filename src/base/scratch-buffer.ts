@@ -1,11 +1,11 @@
 /**
- * Bytes that are used again and again: what lies outside of the heap is counted against it, so new ones for each state would
- * bring a collection of the whole heap every few dozen states.
+ * A reusable byte buffer. V8 counts off-heap buffers against the heap, so a new buffer for each state would trigger a full garbage
+ * collection every few dozen states.
  */
 export class ScratchBuffer {
   private bytes = new Uint8Array(0);
 
-  /** `head`, and so many bytes to write to behind it. What was here before is gone; `head` may be a part of it. */
+  /** Returns a view of `head` followed by `length` writable bytes. The previous contents are overwritten; `head` may be a part of them. */
   begin(head: Uint8Array, length: number): Uint8Array {
     const end = head.length + length;
     if (end > this.bytes.length) {

@@ -1,4 +1,4 @@
-/** Bytes in sections. What stands in the same section of two of them is alike. */
+/** A byte array divided into sections. The sections with the same index in two serialised states hold similar data. */
 export interface Sections {
   readonly bytes: Uint8Array;
   /** Where each section ends, and the next one begins. */
@@ -11,7 +11,7 @@ export function oneSection(bytes: Uint8Array): Sections {
   return { bytes, ends: [bytes.length] };
 }
 
-/** Where it begins; one that is not there would begin at the end. */
+/** Returns the offset at which a section begins. A missing section begins at the end of the bytes. */
 export function startOf({ bytes, ends }: Sections, section: number): number {
   if (section === 0) return 0;
   return ends[section - 1] ?? bytes.length;

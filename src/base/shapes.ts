@@ -2,40 +2,40 @@ import { must } from './assert.ts';
 import { Column } from './column.ts';
 import { SETTLE } from './settle.ts';
 
-/** What objects of one class and the same fields have in common. */
+/** The layout shared by all objects that have the same class and the same fields. */
 export interface Shape {
   readonly id: number;
   readonly proto: object | null;
   readonly keys: readonly string[];
-  /** One for each field. */
+  /** One column for each of the shape's fields. */
   readonly columns: readonly Column[];
-  /** Which kind of record it is, by place in the list of kinds; −1: none. */
+  /** The shape's index in the list of record kinds; −1 if its objects are not records. */
   readonly record: number;
   readonly settles: boolean;
-  /** Such objects are never written to: plain ones, and frozen ones. */
+  /** True if objects of this shape are immutable: plain objects and frozen ones. */
   readonly isFixed: boolean;
 }
 
-/** Where the names of an object's fields lead, one after the other. */
+/** A node of the trie that maps an object's field names, in order, to its shape. */
 interface Step {
   readonly keys: readonly string[];
   readonly next: Map<string, Step>;
-  /** The step taken last from here, and the name it was taken by: mostly the one to take again. */
+  /** The field name last looked up in this node. With `last`, it caches that transition, which is usually the next one needed. */
   lastKey: string;
   last: Step | null;
   shape: Shape | null;
 }
 
-/** The shapes of all objects met so far. */
+/** A registry of the shapes of all objects seen so far. */
 export class Shapes {
   private readonly roots = new Map<object | null, Step>();
   private readonly all: Shape[] = [];
-  /** Of all shapes. */
+  /** The columns of all shapes, in order of creation. */
   readonly columns: Column[] = [];
 
   private readonly kinds: readonly string[];
 
-  /** An object with exactly these fields of a kind, in this order, is a record. */
+  /** `kinds` lists the field names of each kind of record. An object with exactly those fields, in that order, is a record. */
   constructor(kinds: readonly (readonly string[])[]) {
     this.kinds = kinds.map((fields) => fields.join());
   }

@@ -1,7 +1,7 @@
 import { samePlain } from './same.ts';
 import { Shared } from './shared.ts';
 
-/** Everything that was ever appended, for all who look at it. */
+/** The backing list of a `SharedLog`, shared by all its clones. */
 class Appended<T> extends Shared {
   constructor(readonly entries: T[]) {
     super();
@@ -9,14 +9,14 @@ class Appended<T> extends Shared {
 }
 
 /**
- * An append-only log of which copies cost nothing: all of them look at one list, each up to its own end.
+ * An append-only log that is free to clone: all clones share one list, each up to its own length.
  *
  *     entries       0   1   2   3   4   5   6   7
  *     a keyframe  ──────────┤ length 3
  *     the run     ──────────────────────────────┤ length 8
  *
- * A copy that falls behind and appends the same again (a replay) only moves on; one that appends something else gets a list of
- * its own.
+ * A shorter clone that appends the same entry again (a replay) only advances its length. One that appends a different entry gets its own
+ * list.
  */
 export class SharedLog<T> {
   private constructor(
@@ -40,7 +40,7 @@ export class SharedLog<T> {
     return this.appended.entries.slice(from, Math.min(to, this.count));
   }
 
-  /** `entry` is never changed afterwards. */
+  /** Appends an entry, which must never be changed afterwards. */
   push(entry: T): void {
     const { entries } = this.appended;
     if (this.count < entries.length && !samePlain(entries[this.count], entry))

@@ -1,5 +1,5 @@
 /**
- * What several copies of a state have in common for good: a copy refers to it, it is never copied, and what one of them
- * adds to it must not show in the others.
+ * Base class for objects that all copies of a state share permanently. Such an object is referenced and never copied, and what one copy
+ * adds to it must not be visible to the others.
  */
 export abstract class Shared {}

@@ -1,20 +1,20 @@
-/** Values below this have a bin of their own; above, each power of two is divided into so many bins. */
+/** Each value below this has its own bin. From here on, each power of two is divided into this many bins. */
 const SUB_BINS = 64;
 const SUB_BITS = 6;
 const WORD = 0x100000000;
 
 /**
- * Quantiles of many whole numbers in little space: a histogram whose bins grow with the value, so that an
- * answer is off by at most 1/128. Integer arithmetic only: every engine finds the same bins.
+ * A compact histogram for the quantiles of many integers. Its bins grow with the value, so that a quantile is off by at most 1/128. It uses
+ * only integer arithmetic, so every JavaScript engine finds the same bins.
  */
 export class Sketch {
   private bins = new Map<number, number>();
   count = 0;
-  /** Exact; 0 while empty. */
+  /** The exact maximum; 0 while the sketch is empty. */
   max = 0;
   private sum = 0;
 
-  /** Exact; null while empty. */
+  /** The exact mean; null while the sketch is empty. */
   get mean(): number | null {
     return this.count === 0 ? null : this.sum / this.count;
   }
@@ -36,7 +36,7 @@ export class Sketch {
     if (other.max > this.max) this.max = other.max;
   }
 
-  /** The smallest value that at least `percent` of all are at or below (to the bin's middle); null while empty. */
+  /** Returns the `percent`-th percentile, rounded to the middle of its bin; null while the sketch is empty. */
   quantile(percent: number): number | null {
     if (this.count === 0) return null;
     const rank = Math.max(1, Math.ceil((this.count * percent) / 100));

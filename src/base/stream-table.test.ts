@@ -23,7 +23,7 @@ test('streams come back as they stood, in new objects and in those of a state th
       table = new StreamTable();
     }
     for (let draws = choice.below(300); draws > 0; draws--) state[choice.below(state.length)]?.next();
-    // One goes, another one comes.
+    // Replace one random stream with a new one.
     state[choice.below(state.length)] = choice.fork(`moment ${i}`);
     kept.push({ bytes: codec.write(state, table), table, next: state.map((each) => each.clone().next()) });
   }

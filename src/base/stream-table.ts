@@ -5,21 +5,21 @@ import type { Rng } from './rng.ts';
 const STREAMS_MIN = 256;
 
 /**
- * Where streams of chance stood at one moment: a state from soon after it tells how often each has been drawn from since, in a
- * byte or two. Where the streams themselves have got to would be twelve bytes of noise for each of them, in every state.
+ * A snapshot of the random streams at one moment. A state written soon afterwards stores only each stream's number of draws since, in a
+ * byte or two. The stream's own words would add twelve incompressible bytes per stream to every state.
  */
 export class StreamTable {
   private words = new Int32Array(STREAMS_MIN * RNG_WORDS);
   private count = 0;
-  /** Null: states are not written down with it any more. */
+  /** Each stream's index in the table. Null once the table is closed for writing. */
   private numbers: Map<Rng, number> | null = new Map();
 
-  /** What it takes. */
+  /** The table's size in bytes. */
   get bytes(): number {
     return this.words.byteLength;
   }
 
-  /** Its number here; one that has none is entered as it stands. */
+  /** Returns a stream's index in the table. A new stream is first added, with its current state. */
   numberOf(stream: Rng): number {
     const numbers = must(this.numbers, 'a table of streams that is not closed');
     let number = numbers.get(stream);
@@ -32,18 +32,18 @@ export class StreamTable {
     return number;
   }
 
-  /** How often it was drawn from since it was entered. */
+  /** Returns the number of draws from a stream since it was added to the table. */
   drawsOf(stream: Rng, number: number): number {
     return stream.drawsSince(this.words, number * RNG_WORDS);
   }
 
-  /** Takes a stream to where the one with this number was so many draws later. */
+  /** Sets `stream` to the saved state with index `number`, advanced by `draws` draws. */
   restore(stream: Rng, number: number, draws: number): void {
     assert(number < this.count, 'no such stream');
     stream.restore(this.words, number * RNG_WORDS, draws);
   }
 
-  /** From here on it only serves to read. */
+  /** Closes the table for writing. It can still be used to read states. */
   close(): void {
     this.numbers = null;
   }

@@ -4,24 +4,27 @@ import { isWideText, readLetters, writeLetters } from './letters.ts';
 import { Shared } from './shared.ts';
 
 export const STRINGS_PER_PAGE = 1_024;
-/** Pages that lie open: what was added of late is asked for most, and is added again by whoever has it too. */
+/** The number of pages that stay uncompressed. Recent strings are read most often, and are added again by every other holder. */
 const OPEN = 4;
-/** Runs this long of one letter are written by their length: values are padded. */
+/** Runs of one character are run-length encoded from this length on, because values are padded with such runs. */
 const RUN_MIN = 4;
 const NOTHING = new Uint8Array(0);
 
-/** Strings by their places, packed once nobody adds to the page any more; gone when nobody holds it. */
+/**
+ * A page of the string pool, with strings by index. It is compressed once no more are added, and garbage-collected when nothing refers to
+ * it.
+ */
 export class StringPage {
   private open: string[] | null = [];
   private bytes: Uint8Array = NOTHING;
-  /** Where each begins. */
+  /** The offset of each string in the compressed bytes. */
   private starts: Uint16Array | Uint32Array = new Uint16Array(0);
 
   get strings(): readonly string[] {
     return this.open ?? [];
   }
 
-  /** Returns its place. Not after {@link pack}. */
+  /** Adds a string and returns its index. Must not be called after {@link pack}. */
   add(text: string): number {
     return must(this.open, 'page that is not packed').push(text) - 1;
   }
@@ -44,24 +47,24 @@ export class StringPage {
   }
 }
 
-/** Where the pool has put a string. */
+/** The page and index at which the pool has stored a string. */
 interface Found {
   readonly page: StringPage;
   readonly place: number;
 }
 
 /**
- * Where many strings of a run are kept in few bytes, each once although several stores have it:
+ * Stores the many strings of a run compactly, each once even if several stores hold it:
  *
- *     add ──▶ page  page  page  page ┊ packed: held only by those who refer to them
+ *     add ──▶ page  page  page  page ┊ packed: kept alive only by references to them
  *             ◀────── open ────────▶
  */
 export class StringPool extends Shared {
-  /** Oldest first. */
+  /** The uncompressed pages, oldest first. */
   private readonly open: StringPage[] = [new StringPage()];
   private readonly known = new Map<string, Found>();
 
-  /** Where it is from now on. */
+  /** Adds a string unless an open page already has it, and returns its page and index. */
   add(text: string): Found {
     const known = this.known.get(text);
     if (known !== undefined) return known;
@@ -87,7 +90,7 @@ export class StringPool extends Shared {
   }
 }
 
-/** Run-length encoding: how long it is, then by turns so many letters as they are and a run of one letter, until it is whole. */
+/** Run-length encodes a text: its length, then alternately a counted range of literal characters and a run of one character. */
 function writeText(text: string, out: ByteWriter): void {
   const isWide = isWideText(text);
   out.varint(text.length * 2 + (isWide ? 1 : 0));
@@ -102,7 +105,7 @@ function writeText(text: string, out: ByteWriter): void {
   }
 }
 
-/** The first letters from `from` on that are the same so often; at the end of the text where there are none. */
+/** Finds the first run of at least `RUN_MIN` equal characters from `from` on. Without one, returns an empty range at the end of the text. */
 function nextRun(text: string, from: number): { readonly start: number; readonly end: number } {
   let start = from;
   for (let at = from + 1; at <= text.length; at++) {

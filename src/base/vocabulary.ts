@@ -3,28 +3,28 @@ import { EMPTY } from './lists.ts';
 import { reachable } from './reachable.ts';
 import { Shapes } from './shapes.ts';
 
-/** Words up to this length are written once and then named by a number, so many of them. */
+/** Strings up to this length are interned: stored once and referred to by id, for at most `WORDS_MAX` strings. */
 const WORD_MAX = 24;
 const WORDS_MAX = 60_000;
 
-/** What states refer to by number, the same in all of them. */
+/** The tables of shapes, interned strings and shared objects that serialised states refer to by id. The ids are the same in all states. */
 export class Vocabulary {
   readonly shapes: Shapes;
-  /** Where a state begins. */
+  /** The column that holds a state's root value. */
   readonly root: Column;
   readonly words: string[] = [];
   readonly common: unknown[] = [];
   readonly commonIds = new Map<unknown, number>();
   private readonly wordIds = new Map<string, number>();
 
-  /** `kinds`: the fields of records. */
+  /** `kinds` lists the field names of each kind of record. */
   constructor(kinds: readonly (readonly string[])[]) {
     this.shapes = new Shapes(kinds);
     this.root = new Column(this.shapes.columns);
     this.commonId(EMPTY);
   }
 
-  /** Undefined: it is too long, or there are too many. */
+  /** Interns a string and returns its id. Undefined if the string is too long, or the table is full. */
   wordId(text: string): number | undefined {
     let id = this.wordIds.get(text);
     if (id === undefined && text.length <= WORD_MAX && this.words.length < WORDS_MAX) {
@@ -45,7 +45,7 @@ export class Vocabulary {
     return id;
   }
 
-  /** What two independent copies of a state both refer to never changes. */
+  /** Registers the objects that two independent copies of a state both refer to as shared. Such objects never change. */
   shareCommon(a: object, b: object): void {
     const first = reachable(a);
     for (const object of reachable(b)) if (first.has(object)) this.commonId(object);

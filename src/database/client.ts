@@ -9,20 +9,23 @@ import type { WorkerEnd } from './sqlite-worker.ts';
 
 export type { Answer } from './mirror.ts';
 
-/** Longer than any question about a few thousand rows takes. */
+/** The timeout of a query. It is longer than any query over a few thousand rows takes. */
 const QUERY_MS = 2_000;
 
-/** The part of a `Worker` that is used. */
+/** The part of the `Worker` interface that the client uses. */
 interface WorkerPort extends Endpoint {
   terminate(): void;
 }
 
-/** What the simulated database has executed up to the page's cursor, from where SQLite stands; null where there is none. */
+/**
+ * Returns the transactions that the simulated database committed after `since`, up to the playhead; null if the database does not exist
+ * then.
+ */
 export type Source = (since: Followed) => Promise<Committed | null>;
 
-/** SQLite with the rows of a simulated database. */
+/** A SQLite instance that mirrors the rows of a simulated database. */
 export interface Database {
-  /** Answers as of the page's cursor. */
+  /** Runs a SQL query against the database's state at the playhead. */
   query(text: string): Promise<Result<Answer>>;
   close(): void;
 }
@@ -36,7 +39,7 @@ class Client implements Database {
   private remote: Remote<WorkerEnd>;
   private at: Followed = NOTHING_FOLLOWED;
   private ready: Promise<unknown>;
-  /** Questions are asked one after the other: each goes on from where the one before left SQLite. */
+  /** The previous query. Queries run one at a time, because each continues from the state in which the previous one left SQLite. */
   private last: Promise<unknown> = Promise.resolve();
 
   constructor(
@@ -76,7 +79,7 @@ class Client implements Database {
     return reply.answer;
   }
 
-  /** An endless query ends with its worker. */
+  /** Replaces the worker, which is the only way to stop an endless query. */
   private startOver(): void {
     this.worker.terminate();
     this.worker = this.startWorker();

@@ -6,23 +6,23 @@ import { NOTHING_FOLLOWED } from '../model/committed.ts';
 import type { Committed, Followed } from '../model/committed.ts';
 import type { Table } from '../model/table-row.ts';
 
-/** A person reads no more; a query without LIMIT would fill the page. */
+/** The most rows that a query returns. Nobody reads more, and a query without LIMIT would fill the page. */
 export const ROWS_MAX = 200;
 
 /**
- * `query_only` protects the rows but not the connection: BEGIN, DETACH or a PRAGMA would break all that follows. So after any
- * statement that is not a plain read, the mirror starts from nothing.
+ * Matches statements that only read. `query_only` protects the rows but not the connection: BEGIN, DETACH or a PRAGMA would break all that
+ * follows. So after any other statement, the mirror is rebuilt from scratch.
  */
 const READS = /^\s*(SELECT|WITH|VALUES)\b/i;
 
 export interface Answer {
   readonly columns: readonly string[];
-  /** At most {@link ROWS_MAX}. */
+  /** The result's rows, at most {@link ROWS_MAX}. */
   readonly rows: readonly (readonly (string | number | null)[])[];
   readonly more: boolean;
 }
 
-/** SQLite in the state of a simulated SQL database. */
+/** A SQLite database that mirrors a simulated SQL database by replaying its transactions. */
 export class Mirror {
   private sqlite: Sqlite;
   private at: Followed = NOTHING_FOLLOWED;
@@ -31,12 +31,12 @@ export class Mirror {
     this.sqlite = this.fresh();
   }
 
-  /** How far it is. */
+  /** How far the mirror has replayed the simulated database's transactions. */
   get followed(): Followed {
     return this.at;
   }
 
-  /** Executes what it has yet to execute, or all of it from the beginning. */
+  /** Replays the given transactions. If they start at 0, SQLite is reset first. */
   follow({ from, tables, txns, length, digest }: Committed): void {
     if (from === 0) this.startOver(tables);
     this.sqlite.run('PRAGMA query_only = OFF');
@@ -45,7 +45,7 @@ export class Mirror {
     this.at = { length, digest };
   }
 
-  /** Reads with the first statement of `text`. */
+  /** Runs the first statement of `text`, read-only. */
   query(text: string): Result<Answer> {
     this.sqlite.run('PRAGMA query_only = ON');
     try {
@@ -78,12 +78,12 @@ export class Mirror {
   }
 }
 
-/** A database of a server is a file of SQLite: here one in memory. */
+/** Translates CREATE DATABASE to ATTACH: a MySQL database corresponds to a SQLite file, here in memory. */
 function created(statement: string): string {
   return statement.replace(/^CREATE DATABASE IF NOT EXISTS (.*)$/, "ATTACH ':memory:' AS $1");
 }
 
-/** An index changes no answer, and SQLite could not drop its column: it is left out. */
+/** Translates a MySQL statement for SQLite. ADD INDEX is skipped: an index changes no result, and SQLite cannot drop an indexed column. */
 function translated(statement: string): string {
   return statement
     .replace(/ LIMIT 1$/, '')

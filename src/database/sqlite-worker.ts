@@ -10,12 +10,12 @@ import type { Answer } from './mirror.ts';
 const mirror = initSqlJs({ locateFile: () => wasm }).then((sql) => new Mirror(sql));
 
 const end = {
-  /** Resolves when SQLite is there. */
+  /** Resolves when SQLite has loaded. */
   async begin(): Promise<Followed> {
     await mirror;
     return NOTHING_FOLLOWED;
   },
-  /** Answers as of `committed`, and says from where SQLite goes on next time. */
+  /** Replays `committed` and runs the query. Also returns how far SQLite has replayed, for the next call. */
   async query(committed: Committed, text: string): Promise<{ answer: Result<Answer>; followed: Followed }> {
     const sqlite = await mirror;
     sqlite.follow(committed);

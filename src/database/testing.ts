@@ -1,6 +1,6 @@
 import type { Answer, Mirror } from './mirror.ts';
 
-/** By name: the names of the columns, then the rows in the order of their keys. Tests only. */
+/** Returns each table by name: its column names, then its rows in key order. Tests only. */
 export function tablesIn(mirror: Mirror): Record<string, Answer['rows']> {
   const ask = (text: string): Answer => {
     const answer = mirror.query(text);
@@ -15,7 +15,7 @@ export function tablesIn(mirror: Mirror): Record<string, Answer['rows']> {
   );
 }
 
-/** The transactions of a script with one statement a line. Tests only. */
+/** Splits a SQL script, with one statement a line, into transactions. Tests only. */
 export function txnsIn(script: string): readonly (readonly string[])[] {
   return script
     .split(/^(?:BEGIN|COMMIT);\n/m)

@@ -1,7 +1,7 @@
 import type { FaultKind } from './fault.ts';
 import { checkParams, numberOf, numberParam, offsetParam, processParam, textOf } from './fault.ts';
 
-/** Ordinary crystals drift by less than 100 ppm; 10 % is far beyond anything real. */
+/** The limit on drift is 10 %, far beyond anything real: ordinary clock crystals drift by less than 100 ppm. */
 const params = [
   processParam('process', 'whose wall clock'),
   offsetParam('offsetUs', 'how far it is ahead (negative: behind)', 1_000_000),

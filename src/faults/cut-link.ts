@@ -4,7 +4,7 @@ import { linkParams, endsOf, onLink } from './link.ts';
 
 const params = linkParams();
 
-/** Nothing passes; with `ways=one` an asymmetric partition. */
+/** The fault that blocks all messages on a link. With `ways=one` it is an asymmetric partition. */
 export const cutLink: FaultKind = {
   id: 'cut-link',
   about: 'Cuts the connection between two processes or zones, both ways or one way.',

@@ -2,8 +2,9 @@ import type { FaultParams } from './fault.ts';
 import { choiceParam } from './fault.ts';
 
 /**
- * A leader may apply ahead of its own log, so a store whose log alone is stuck serves a light load for minutes. Applying writes to the
- * device too (tikv: components/raftstore/src/store/fsm/apply.rs, write_to_db).
+ * The parameter that says whether a disk fault hits only the Raft log or all writes. A leader may apply ahead of its own log, so a store
+ * whose log alone is stuck serves a light load for minutes. Applying writes to the device too (tikv:
+ * components/raftstore/src/store/fsm/apply.rs, write_to_db).
  */
 export const IO_PARAM = choiceParam(
   'io',
@@ -12,7 +13,7 @@ export const IO_PARAM = choiceParam(
   'log',
 );
 
-/** `items` if the fault is one of the whole device, and else nothing. */
+/** Returns `items` if the disk fault affects the whole device (`io=all`), and otherwise an empty list. */
 export function ifAllIo<const T extends unknown[]>(given: FaultParams, ...items: T): T | [] {
   return given['io'] === 'all' ? items : [];
 }

@@ -7,31 +7,31 @@ import { parseSignedDuration } from '../model/time.ts';
 import type { FaultStatement } from '../model/words/faults.ts';
 import type { ExpectationStatement, RefusalStatement } from '../model/words/refusals.ts';
 
-/** What a fault is given: as written in a command, or completed by {@link FaultKind.check}. */
+/** A fault's parameters: as written in a command, or completed by {@link FaultKind.check}. */
 export type FaultParams = Readonly<Record<string, string | number>>;
 
-/** The little a fault must know of the world to say what it touches. */
+/** The facts about the simulated world that a fault needs to compute its effects. */
 export interface FaultWorld {
   readonly zones: readonly ZoneId[];
 }
 
-/** One kind of fault of the catalogue: schema, words, effect. */
+/** One kind of fault in the catalogue: its parameters, description and effects. */
 export interface FaultKind {
   readonly id: string;
-  /** What it is, as a sentence. */
+  /** One sentence that describes the fault. */
   readonly about: string;
-  /** Where such a thing is known from. */
+  /** The real-world source for this kind of fault, such as a Jepsen file or an upstream issue. */
   readonly source: string;
-  /** No protocol is meant to withstand it, so the nemesis does not draw it. */
+  /** True if no protocol is meant to withstand this fault. The nemesis then never picks it. */
   readonly breaksPromises?: true;
   readonly params: readonly FaultParam[];
-  /** Parameters of an example, good for a menu. */
+  /** Example parameters for the fault, suitable for a menu. */
   readonly example: FaultParams;
-  /** The parameters with defaults filled in and durations in µs. */
+  /** Validates the parameters, and returns them with defaults filled in and durations in µs. */
   check(given: FaultParams): Result<FaultParams, RefusalStatement>;
-  /** What it does, from checked parameters. */
+  /** Returns the statement that describes the fault, given checked parameters. */
   says(params: FaultParams): FaultStatement;
-  /** What holds while it lasts, from checked parameters. Asserts that they are. */
+  /** Returns the effects that hold while the fault lasts. Asserts that the parameters have been checked. */
   effects(params: FaultParams, world: FaultWorld): readonly Effect[];
 }
 
@@ -39,14 +39,14 @@ export interface FaultParam {
   readonly name: string;
   readonly type: 'az' | 'process' | 'endpoint' | 'duration' | 'offset' | 'number' | 'choice';
   readonly words: string;
-  /** Null: must be given. */
+  /** The parameter's default value; null if the parameter is required. */
   readonly standard: string | number | null;
-  /** For `choice`. */
+  /** The allowed values of a `choice` parameter. */
   readonly choices: readonly string[];
-  /** For numbers, inclusive. */
+  /** The inclusive bounds of a numeric parameter. */
   readonly min: number;
   readonly max: number;
-  /** For numbers, what the nemesis draws from: the values that matter, or the Regions that exist. */
+  /** The values from which the nemesis picks a number parameter: a list of interesting ones, or the ids of the existing Regions. */
   readonly drawn?: readonly number[] | 'region';
 }
 
@@ -63,17 +63,17 @@ export function processParam(name: string, words: string): FaultParam {
   return { ...base, name, type: 'process', words };
 }
 
-/** A process, or a whole zone as `az:az-1`. */
+/** Declares a parameter that names a process, or a whole zone as `az:az-1`. */
 export function endpointParam(name: string, words: string): FaultParam {
   return { ...base, name, type: 'endpoint', words };
 }
 
-/** Whole µs or a text such as `300ms`. */
+/** Declares a duration parameter, given in whole µs or as a text such as `300ms`. */
 export function durationParam(name: string, words: string, standard: number): FaultParam {
   return { ...base, name, type: 'duration', words, standard, min: 1, max: HOUR_US };
 }
 
-/** A duration that may be negative. */
+/** Declares a duration parameter that may be negative. */
 export function offsetParam(name: string, words: string, standard: number): FaultParam {
   return { ...base, name, type: 'offset', words, standard, min: -HOUR_US, max: HOUR_US };
 }
@@ -98,7 +98,7 @@ export function choiceParam(
   return { ...base, name, type: 'choice', words, choices, standard };
 }
 
-/** Checks what was given against the parameters of fault `id`. */
+/** Validates the given values against the parameters of fault `id`, and fills in the defaults. */
 export function checkParams(
   id: string,
   params: readonly FaultParam[],

@@ -32,7 +32,7 @@ export const FAULTS: readonly FaultKind[] = [
   targetError,
 ];
 
-/** The kind called `id`, or which there are. */
+/** Returns the fault kind called `id`, or a refusal that lists the known kinds. */
 export function findFault(id: string): Result<FaultKind, RefusalStatement> {
   const kind = FAULTS.find((entry) => entry.id === id);
   return kind === undefined

@@ -3,7 +3,7 @@ import type { Ways } from '../model/words/faults.ts';
 import type { FaultParam, FaultParams } from './fault.ts';
 import { choiceParam, endpointParam, textOf } from './fault.ts';
 
-/** What the faults of a link share: two ends and a direction. */
+/** The parameters that all link faults share: two ends and a direction. */
 export function linkParams(): FaultParam[] {
   return [
     endpointParam('from', 'one end: a process, or a zone as az:az-1'),
@@ -12,12 +12,12 @@ export function linkParams(): FaultParam[] {
   ];
 }
 
-/** Its ends and its ways, for a statement. */
+/** Returns a link fault's two ends and direction, as arguments for its statement. */
 export function endsOf(params: FaultParams): readonly [from: string, to: string, ways: Ways] {
   return [textOf(params, 'from'), textOf(params, 'to'), textOf(params, 'ways') === 'one' ? 'one' : 'both'];
 }
 
-/** The effect in one or both directions. */
+/** Returns a link fault's effect for one or both directions, as its `ways` parameter says. */
 export function onLink(params: FaultParams, effect: (from: string, to: string) => Effect): Effect[] {
   const from = textOf(params, 'from');
   const to = textOf(params, 'to');

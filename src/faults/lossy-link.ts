@@ -2,7 +2,7 @@ import type { FaultKind } from './fault.ts';
 import { checkParams, numberOf, numberParam } from './fault.ts';
 import { linkParams, endsOf, onLink } from './link.ts';
 
-/** One message in a hundred: with TCP beneath, loss for good shows as a reset of the connection. */
+/** The default loss is one message in a hundred. Over TCP, a permanent loss shows as a reset of the connection. */
 const params = [
   ...linkParams(),
   numberParam(

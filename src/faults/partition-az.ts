@@ -4,7 +4,7 @@ import { zoneParam, checkParams, textOf } from './fault.ts';
 
 const params = [zoneParam('az', 'the zone that is cut off')];
 
-/** A zone can still talk within itself, and to nobody else. */
+/** The fault that isolates a zone: its processes can reach each other, but nobody outside. */
 export const partitionZone: FaultKind = {
   id: 'partition-az',
   about: 'Cuts a zone off from all others; inside it everything still works.',

@@ -2,7 +2,7 @@ import { ifAllIo, IO_PARAM } from './disk-io.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, durationParam, numberOf, processParam, textOf } from './fault.ts';
 
-/** 20 ms: twice what the etcd FAQ allows 99 of 100 log writes on a healthy disk. */
+/** The default delay of 20 ms is twice the p99 that the etcd FAQ allows for log writes on a healthy disk. */
 const params = [
   processParam('process', 'whose disk'),
   durationParam('addUs', 'extra time of each fsync', 20_000),

@@ -2,7 +2,7 @@ import type { FaultKind } from './fault.ts';
 import { checkParams, durationParam, numberOf } from './fault.ts';
 import { linkParams, endsOf, onLink } from './link.ts';
 
-/** 20 ms one way: the leased line between two distant cities. */
+/** The default delay of 20 ms one way is that of a leased line between two distant cities. */
 const params = [...linkParams(), durationParam('addUs', 'extra latency of each message', 20_000)];
 
 export const slowLink: FaultKind = {

@@ -2,7 +2,7 @@ import { regionTag } from '../model/effect.ts';
 import type { FaultKind } from './fault.ts';
 import { checkParams, choiceParam, numberOf, numberParam, processParam, textOf } from './fault.ts';
 
-/** The workers of a store. Those of `scan` are several, and stop together. */
+/** The lanes (workers) of a store that can be stalled. `scan` has several workers, which stall together. */
 const LANES = ['apply', 'cdc', 'scan', 'check-leader', 'storage', 'snapshot', 'log-read'];
 
 const params = [

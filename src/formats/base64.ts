@@ -1,9 +1,9 @@
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 const PADDING = '='.charCodeAt(0);
-/** A multiple of three. Text that grows a few letters at a time takes many times its size in memory, so it grows by blocks. */
+/** Bytes encoded per block; a multiple of three. A string that grows a few characters at a time takes many times its size in memory. */
 const BLOCK_BYTES = 3 * 2_048;
 
-/** Encodes a text whose characters are bytes. */
+/** Base64-encodes a string that holds one byte per character. */
 export function base64(bytes: string): string {
   const blocks: string[] = [];
   for (let at = 0; at < bytes.length; at += BLOCK_BYTES)
@@ -11,7 +11,7 @@ export function base64(bytes: string): string {
   return blocks.join('');
 }
 
-/** The bytes of a text, as characters. Half a surrogate pair becomes U+FFFD, as in Go. */
+/** Encodes a text as UTF-8, with one byte per character of the result. A lone surrogate becomes U+FFFD, as in Go. */
 export function utf8(text: string): string {
   return text.replaceAll(/\P{ASCII}/gu, (char) =>
     encodeURIComponent(char.replace(/\p{Cs}/u, '\uFFFD')).replaceAll(/%(..)/g, (_, hex: string) =>

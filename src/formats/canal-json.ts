@@ -5,15 +5,15 @@ import { ddlStatement, tableOfJob } from './ddl.ts';
 import type { ColumnInfo, RowChange } from './row-change.ts';
 import { wireMs, wireTs } from '../model/wire-time.ts';
 
-/** tiflow: pkg/sink/codec/canal/canal_json_row_event_encoder.go */
+/** The Canal-JSON format (tiflow: pkg/sink/codec/canal/canal_json_row_event_encoder.go). */
 
-/** MySQL's name of a type, and its number among Java's SQL types. */
+/** For each column type, its MySQL name and its code among Java's SQL types. */
 const TYPES: Readonly<Record<ColumnInfo['type'], readonly [mysql: string, java: number]>> = {
   int: ['bigint', -5],
   text: ['varchar', 12],
 };
 
-/** `sentMs`: of the writer's clock. `extension`: with the commit ts, which plain Canal-JSON leaves out. */
+/** Encodes a row change as Canal-JSON. `sentMs` is on the writer's clock. `extension` adds the commit ts, which plain Canal-JSON leaves out. */
 export function canalJson(change: RowChange, sentMs: number, extension: boolean): string {
   const { schema, table, columns, type, commitTs, data, old } = change;
   const names = columns.map(({ name }) => name);
@@ -42,7 +42,7 @@ export function canalJson(change: RowChange, sentMs: number, extension: boolean)
   return `{${fields.join(',')}}`;
 }
 
-/** tiflow: pkg/sink/codec/canal/canal_entry.go (convertDdlEventType) */
+/** Canal's event type for each schema change (tiflow: pkg/sink/codec/canal/canal_entry.go, convertDdlEventType). */
 const DDL_TYPES: Readonly<Record<DdlOp, string>> = {
   addColumn: 'ALTER',
   dropColumn: 'ALTER',
@@ -53,7 +53,7 @@ const DDL_TYPES: Readonly<Record<DdlOp, string>> = {
   dropTable: 'ERASE',
 };
 
-/** A renamed table goes by its new name. */
+/** Encodes a schema change as Canal-JSON. A renamed table appears under its new name. */
 export function canalDdl(job: DoneJob, sentMs: number, extension: boolean): string {
   const { schema, table } = tableOfJob(job);
   const fields = [
@@ -67,7 +67,7 @@ export function canalDdl(job: DoneJob, sentMs: number, extension: boolean): stri
   return `{${fields.join(',')}}`;
 }
 
-/** Everything up to `ts` has been sent at least once. Only with the extension. */
+/** Encodes a watermark, which says that everything up to `ts` has been sent at least once. Sent only with the TiDB extension. */
 export function canalWatermark(ts: Ts, sentMs: number): string {
   const fields = [
     `"id":0,"database":"","table":"","pkNames":null,"isDdl":false,"type":"TIDB_WATERMARK"`,

@@ -1,7 +1,10 @@
 import type { RowChange } from './row-change.ts';
 import { wireTs } from '../model/wire-time.ts';
 
-/** `I`, `U` or `D`, table, schema, commit ts, then the columns (docs.pingcap.com: Replicate Data to Storage Services, CSV). */
+/**
+ * Formats a row change as CSV: `I`, `U` or `D`, table, schema, commit ts, then the columns (docs.pingcap.com: Replicate Data to Storage
+ * Services, CSV).
+ */
 export function csvLine({ type, schema, table, commitTs, data }: RowChange, withTs: boolean): string {
   const cells = [
     quoted(type.charAt(0)),

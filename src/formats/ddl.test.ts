@@ -31,7 +31,7 @@ test('a schema change in Canal-JSON has the fields of the example in the documen
   expect(canalDdl(jobOf(FEE), 2_000, true)).toBe(`${plain},"_tidb":{"commitTs":${wireTs(TS)}}}`);
 });
 
-// The forms are those of TestAddSpecialComment in tiflow: cdc/owner/ddl_sink_test.go.
+// The expected statements follow TestAddSpecialComment in tiflow: cdc/owner/ddl_sink_test.go.
 test.each<[DdlRequest, string]>([
   [FEE, ADD_FEE],
   [

@@ -9,7 +9,7 @@ import { quoted } from './sql.ts';
 
 const TEXT = 'VARCHAR(255)';
 
-/** TiDB's numbers for the kinds of job (ActionType). */
+/** TiDB's codes for the kinds of DDL job (ActionType). */
 export const ACTION_TYPES: Readonly<Record<DdlOp, number>> = {
   createTable: 3,
   dropTable: 4,
@@ -20,12 +20,15 @@ export const ACTION_TYPES: Readonly<Record<DdlOp, number>> = {
   renameTable: 14,
 };
 
-/** The table as the job leaves it; a dropped one as it was. */
+/** Returns the table's definition after a DDL job; for a dropped table, its last definition. */
 export function tableOfJob({ before, after, ts }: DoneJob): TableInfo {
   return { ...describedTable(must(after ?? before, 'table of a job')), tableVersion: ts };
 }
 
-/** The statement as every sink gets it: the owner parses the user's text and writes it out again (tiflow: cdc/owner/ddl_sink.go). */
+/**
+ * Returns a DDL job's SQL as every sink gets it: TiCDC's owner parses the user's text and writes it out again (tiflow:
+ * cdc/owner/ddl_sink.go).
+ */
 export function ddlStatement(job: DdlJob): string {
   const { op, column = '', before, after } = job;
   const table = nameOf(must(before ?? after, 'table of a job'));
@@ -50,8 +53,9 @@ export function ddlStatement(job: DdlJob): string {
 }
 
 /**
- * What a database must have before a changefeed begins, which carries only later changes of the schema (docs.pingcap.com: Replicate
- * Data to MySQL). Text is `varchar(255)` as in messages and schema files, unless the bank writes `longText`.
+ * Returns the SQL that creates the schema in a target database. It must run before a changefeed begins, which replicates only later schema
+ * changes (docs.pingcap.com: Replicate Data to MySQL). Text columns are `varchar(255)` as in messages and schema files, unless the bank
+ * workload writes `longText`.
  */
 export function createStatements(tables: readonly Table[] = [ACCOUNTS], longText = false): readonly string[] {
   const schemas = new Set([ACCOUNTS, ...tables].map(({ name }) => name.split('.')[0] ?? ''));

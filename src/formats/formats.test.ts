@@ -30,7 +30,7 @@ function change(value: string | null, oldValue: string | null): RowChange {
   return found;
 }
 
-/** Decodes the frames of Open Protocol from their description alone. */
+/** Decodes the length-prefixed frames of Open Protocol, using only the format's documentation. */
 function framesOf(bytes: string): readonly unknown[] {
   const frames: unknown[] = [];
   for (let at = 0; at < bytes.length;) {
@@ -123,7 +123,7 @@ test('a message of Open Protocol takes as many events as fit', () => {
 
 test('hashes are the published ones', () => {
   expect(crc32('123456789')).toBe(0xcbf43926);
-  // MurmurHash3_x86_32 with seed 0.
+  // Known test vectors of MurmurHash3_x86_32 with seed 0.
   expect(murmur3('')).toBe(0);
   expect(murmur3('test')).toBe(0xba6bd213);
   expect(murmur3('Hello, world!')).toBe(0xc0363e43);
@@ -165,7 +165,7 @@ test('files lie where consumers look for them', () => {
 });
 
 test('the checksum of a schema is the one that TiCDC expects in its own tests', () => {
-  // tiflow: pkg/sink/cloudstorage/table_definition_test.go, before and after its table got default values.
+  // The table of tiflow: pkg/sink/cloudstorage/table_definition_test.go, before and after it got default values.
   const columns = (defaults: readonly unknown[]) =>
     [
       ['Id', 'INT', '11', 'false', 'true'],
@@ -215,7 +215,7 @@ test('statements of an SQL database are those of TiCDC: one row each, or several
     'DELETE FROM `bank`.`accounts` WHERE (`id` = 42) OR (`id` = 43)',
     'REPLACE INTO `bank`.`accounts` (`id`,`balance`,`note`) VALUES (42,-3,NULL),(43,1,NULL)',
   ];
-  // Older than the writer, or in safe mode.
+  // Updates become DELETE and REPLACE if they are older than the writer's replicating ts, or in safe mode.
   expect(texts([update, other], {}, TS + 1)).toEqual(replaced);
   expect(texts([update, other], { safeMode: true })).toEqual(replaced);
 });

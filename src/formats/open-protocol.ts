@@ -7,13 +7,14 @@ import type { ChangedRow, ColumnInfo, RowChange } from './row-change.ts';
 import { wireMs, wireTs } from '../model/wire-time.ts';
 
 /**
- * Several events in one message (docs.pingcap.com: TiCDC Open Protocol). Bytes are characters here.
+ * TiCDC's Open Protocol, which packs several events into one message (docs.pingcap.com: TiCDC Open Protocol). Strings here hold one byte
+ * per character.
  *
  *     key    version  length {"ts":…}  length {"ts":…}  …
  *     value           length {"u":…}   length {"u":…}   …
  */
 
-/** An event before it is framed. */
+/** An Open Protocol event, before it gets its length prefixes and is packed into a message. */
 export interface OpenEvent {
   readonly key: string;
   readonly value: string;
@@ -24,15 +25,15 @@ export interface OpenMessage {
   readonly value: string;
 }
 
-/** Numbers of MySQL's types. */
+/** MySQL's numeric code for each column type. */
 const CODES: Readonly<Record<ColumnInfo['type'], number>> = { int: 8, text: 15 };
 const ROW = 1;
 const DDL = 2;
 const RESOLVED = 3;
-/** Bits of `f`: 1 binary (numbers are), 2 identifies the row, 8 in the primary key, 64 may be null. */
+/** The flags `f` of a key column. The bits: 1 binary (set for numbers), 2 identifies the row, 8 in the primary key, 64 may be null. */
 const KEY_FLAGS = 1 + 2 + 8;
 const FLAGS: Readonly<Record<ColumnInfo['type'], number>> = { int: 1 + 64, text: 64 };
-/** TiKV-CDC: one kind of event for raw keys (migration: cdc/cdc/model/sink.go). */
+/** The event type of TiKV-CDC for all changes of raw keys (migration: cdc/cdc/model/sink.go). */
 const RAW = 4;
 const RAW_PUT = 1;
 const RAW_DELETE = 2;
@@ -40,7 +41,7 @@ const U64_BYTES = 8;
 
 export function openRow(change: RowChange): OpenEvent {
   const { schema, table, columns, type, commitTs, data, old } = change;
-  // Go writes a map in the order of its keys.
+  // Sort the columns by name, because Go's JSON encoder sorts a map's keys.
   const sorted = [...columns.entries()].toSorted(([, a], [, b]) => (a.name < b.name ? -1 : 1));
   const at = (values: readonly (string | null)[]): string =>
     `{${sorted.map(([i, column]) => `${JSON.stringify(column.name)}:${cell(column, values[i])}`).join(',')}}`;
@@ -63,12 +64,12 @@ export function openDdl(job: DoneJob): OpenEvent {
   };
 }
 
-/** A raw key as TiKV-CDC sees it: behind the prefix of API V2, which is `r` and the keyspace 0 in three bytes. */
+/** Returns a raw key as TiKV-CDC sees it: with the prefix of API V2, which is `r` and the keyspace 0 in three bytes. */
 export function apiV2Key(key: string): string {
   return `r\0\0\0${key}`;
 }
 
-/** migration: cdc/cdc/sink/codec/json.go */
+/** Encodes a raw key's change as an Open Protocol event of TiKV-CDC (migration: cdc/cdc/sink/codec/json.go). */
 export function openRaw({ key, value, ts, expireS }: ChangedRow): OpenEvent {
   const ex = expireS === undefined ? '' : `,"ex":${wireMs(expireS * 1_000) / 1_000}`;
   const v = value === null || value === '' ? '' : `,"v":"${base64(utf8(writtenOut(value)))}"`;
@@ -78,7 +79,7 @@ export function openRaw({ key, value, ts, expireS }: ChangedRow): OpenEvent {
   };
 }
 
-/** What a producer adds to key and value when it compares a message with `max-message-bytes` (TiCDC: MaxRecordOverhead). */
+/** The bytes that a producer adds to key and value when it compares a message with `max-message-bytes` (TiCDC: MaxRecordOverhead). */
 export const RECORD_OVERHEAD = 36;
 
 /**
@@ -112,7 +113,7 @@ export function openMessage(events: readonly OpenEvent[]): OpenMessage {
   };
 }
 
-/** Everything up to `ts` has been sent at least once. */
+/** Encodes a watermark, which says that everything up to `ts` has been sent at least once. */
 export function openWatermark(ts: Ts): OpenMessage {
   return openMessage([{ key: `{"ts":${wireTs(ts)},"t":${RESOLVED}}`, value: '' }]);
 }
@@ -128,7 +129,7 @@ function literalOf({ type }: ColumnInfo, value: string | null): string {
   return type === 'int' ? value : JSON.stringify(value);
 }
 
-/** Eight bytes, the highest first. */
+/** Encodes a number as eight big-endian bytes. */
 function u64(value: number): string {
   let out = '';
   for (let i = 0, rest = value; i < U64_BYTES; i++, rest = Math.floor(rest / 256))

@@ -8,7 +8,7 @@ type Dispatcher = QueueTarget['dispatcher'];
 
 const POLYNOMIAL = 0xedb88320;
 
-/** tiflow: cdc/sink/dmlsink/mq/dispatcher/partition/ */
+/** Returns the partition to which a dispatcher sends a row change (tiflow: cdc/sink/dmlsink/mq/dispatcher/partition/). */
 export function partitionOf(change: RowChange, dispatcher: Dispatcher, partitions: number): number {
   // The exported timestamp is beyond the safe integers, so it is divided digit by digit.
   if (dispatcher === 'ts')
@@ -24,7 +24,7 @@ export function partitionOf(change: RowChange, dispatcher: Dispatcher, partition
   return hash % partitions;
 }
 
-/** migration: cdc/cdc/sink/mq.go (dispatch) */
+/** Returns the partition to which TiKV-CDC sends a raw key (migration: cdc/cdc/sink/mq.go, dispatch). */
 export function rawPartitionOf(key: string, partitions: number): number {
   return murmur3(apiV2Key(key)) % partitions;
 }

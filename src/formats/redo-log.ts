@@ -10,24 +10,24 @@ import type { Ts } from '../model/ts.ts';
  *     redo/{changefeed}/{capture}_{changefeed}_ddl_{commit ts}_{number}.log
  *     redo/{changefeed}/{capture}_default_{changefeed}_meta_{number}.meta
  *
- * What is in them is JSON here and MessagePack there. Only the tool of the same run reads them, so they have the timestamps of the run.
+ * They hold JSON here, and MessagePack in TiCDC. Only the redo tool of the same run reads them, so they use the run's own timestamps.
  */
 
 export interface RedoRow {
   readonly commitTs: Ts;
   readonly startTs: Ts;
   readonly key: string;
-  /** Null: deleted. */
+  /** The row's new value; null if the row was deleted. */
   readonly value: string | null;
-  /** The key was not there before. */
+  /** True if the key did not exist before this change. */
   readonly inserted: boolean;
-  /** Of a deletion only: an SQL statement is made from it. */
+  /** The row's previous value. Present only for a deletion, whose SQL statement is built from it. */
   readonly oldValue?: string | null;
-  /** The definition that the mounter chose. Absent in a document whose tables cannot change. */
+  /** The table definition that TiCDC's mounter chose for the row. Absent in a scenario whose tables cannot change. */
   readonly table?: Table;
 }
 
-/** Everything up to `resolvedTs` is in the log, everything up to `checkpointTs` also downstream. */
+/** A redo log's progress: everything up to `resolvedTs` is in the log, and everything up to `checkpointTs` is also downstream. */
 export interface RedoMeta {
   readonly checkpointTs: Ts;
   readonly resolvedTs: Ts;
@@ -43,7 +43,7 @@ export function logFile(capture: CaptureId, changefeed: ChangefeedId, maxTs: Ts,
   return `${redoFolder(changefeed)}${capture}_${changefeed}_row_${maxTs}_${number}.log`;
 }
 
-/** It holds one schema change. */
+/** Returns the path of a redo log file that holds one schema change. */
 export function ddlFile(capture: CaptureId, changefeed: ChangefeedId, ts: Ts, number: number): string {
   return `${redoFolder(changefeed)}${capture}_${changefeed}_ddl_${ts}_${number}.log`;
 }
@@ -56,7 +56,7 @@ export function metaFile(capture: CaptureId, changefeed: ChangefeedId, number: n
   return `${redoFolder(changefeed)}${capture}_default_${changefeed}_meta_${number}.meta`;
 }
 
-/** The changefeed whose log a folder holds; '' for another folder. */
+/** Returns the changefeed whose redo log is in `folder`; '' for any other folder. */
 export function changefeedOfFolder(folder: string): ChangefeedId {
   return /^redo\/([^/]+)\/$/.exec(folder)?.[1] ?? '';
 }
@@ -65,7 +65,7 @@ export function isMetaFile(path: string): boolean {
   return path.endsWith('.meta');
 }
 
-/** The largest commit ts in a file of the log; null for other files. */
+/** Returns the largest commit ts in a redo log file, read from its name; null for other files. */
 export function maxTsOf(path: string): Ts | null {
   const found = LOG.exec(path)?.[1];
   return found === undefined ? null : (Number(found) as Ts);
@@ -98,7 +98,7 @@ export function readMeta(text: string): RedoMeta {
   return JSON.parse(text) as RedoMeta;
 }
 
-/** A crash between writing a meta file and deleting the one before leaves two: of each field the largest counts. */
+/** Merges two meta files by taking each field's maximum. A crash between writing one and deleting the previous one leaves both. */
 export function mergeMeta(a: RedoMeta, b: RedoMeta): RedoMeta {
   return {
     checkpointTs: Math.max(a.checkpointTs, b.checkpointTs) as Ts,

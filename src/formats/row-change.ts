@@ -6,22 +6,22 @@ import { decodeRow, isRow } from '../model/table-row.ts';
 import type { Ts } from '../model/ts.ts';
 import { writtenOut } from '../model/value.ts';
 
-/** A table as formats describe it. */
+/** A table's name and columns, as the sink formats need them. */
 export interface TableInfo {
   readonly schema: string;
   readonly table: string;
   readonly tableId: number;
-  /** The commit ts of the schema change that gave it these columns. */
+  /** The commit ts of the schema change that gave the table these columns. */
   readonly tableVersion: Ts;
   readonly columns: readonly ColumnInfo[];
 }
 
-/** A change of one record, as formats write it: all values are text or null. */
+/** A change of one table row, as the sink formats write it: all values are text or null. */
 export interface RowChange extends TableInfo {
   readonly type: 'INSERT' | 'UPDATE' | 'DELETE';
-  /** After the change; of a delete what was there. */
+  /** The row's values after the change; for a delete, the values before it. */
   readonly data: readonly (string | null)[];
-  /** Before an update. */
+  /** The row's values before an update; null for an insert or a delete. */
   readonly old: readonly (string | null)[] | null;
   readonly commitTs: Ts;
 }
@@ -29,29 +29,29 @@ export interface RowChange extends TableInfo {
 export interface ColumnInfo {
   readonly name: string;
   readonly type: Column['type'];
-  /** It identifies the record. */
+  /** True if the column is the primary key. */
   readonly key: boolean;
   readonly default?: number;
 }
 
-/** What formats are made from: a row as a capture has it. */
+/** A changed key-value pair as a capture holds it: the input of the sink formats. */
 export interface ChangedRow {
   readonly key: string;
   readonly value: string | null;
   readonly ts: Ts;
   readonly oldValue?: string | null;
   readonly expireS?: number;
-  /** The definition that the mounter chose; absent for a raw key. */
+  /** The table definition that TiCDC's mounter chose for the row; absent for a raw key. */
   readonly table?: Table;
 }
 
-/** Of the tables that are as old as the run. */
+/** The version of a table that has not changed since the run began. */
 const FIRST_VERSION = 1 as Ts;
 
-/** The primary key is the handle: it stands in the record's key and not in the row. */
+/** The primary key column. It is the row's handle, so it is stored in the record's key and not in its value. */
 const HANDLE: ColumnInfo = { name: 'id', type: 'int', key: true };
 
-/** A row with the definition that its table had just before its commit. Null for a late row of a table that was gone by then. */
+/** Attaches to a row the definition that its table had just before the commit. Returns null for a late row whose table was gone by then. */
 export function mounted<Row extends ChangedRow>(row: Row, catalogue: Catalogue, ts = row.ts - 1): Row | null {
   const id = tableOfKey(row.key);
   if (id === 0) return row;
@@ -60,7 +60,7 @@ export function mounted<Row extends ChangedRow>(row: Row, catalogue: Catalogue, 
   return endOfTable(catalogue, id) === undefined ? row : null;
 }
 
-/** Null for what is no record of a table. */
+/** Decodes a key-value change into a row change. Returns null if it is not a table's row. */
 export function rowChangeOf({ key, value, oldValue = null, ts, table }: ChangedRow): RowChange | null {
   const handle = parseRecordKey(key)?.handle;
   if (table === undefined || handle === undefined) return null;

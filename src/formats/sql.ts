@@ -2,13 +2,13 @@ import type { SqlTarget } from '../model/sql-target.ts';
 import type { Ts } from '../model/ts.ts';
 import type { ColumnInfo, RowChange } from './row-change.ts';
 
-/** A statement as TiCDC writes it, and what it does: for a server that keeps rows without reading SQL. */
+/** A SQL statement as TiCDC writes it, with its effect in structured form, so that a simulated server need not parse SQL. */
 export interface SqlStatement {
   readonly text: string;
   readonly does: 'insert' | 'replace' | 'update' | 'delete';
-  /** `bank.accounts` */
+  /** The table's qualified name, such as `bank.accounts`. */
   readonly table: string;
-  /** The names of the cells of each row. */
+  /** The column names for the cells of each row. */
   readonly columns: readonly string[];
   readonly rows: readonly SqlRow[];
 }
@@ -16,7 +16,7 @@ export interface SqlStatement {
 export interface SqlRow {
   /** The primary key. */
   readonly id: string;
-  /** One for each column, the key among them. */
+  /** One value for each column, including the primary key. */
   readonly cells: readonly (string | null)[];
 }
 
@@ -32,12 +32,12 @@ type Options = Pick<
 >;
 
 /**
- * The statements of one transaction downstream, which carries several of upstream (tiflow: cdc/sink/dmlsink/txn/mysql/mysql.go):
+ * Returns the statements of one downstream transaction, which carries several upstream ones (tiflow: cdc/sink/dmlsink/txn/mysql/mysql.go):
  *
  *     one row       INSERT …                UPDATE … LIMIT 1     DELETE … LIMIT 1
  *     several       DELETE … OR … ; UPDATE … LIMIT 1 ; … ; INSERT …, …
  *
- * `replicatingTs`: from when on rows are new to the target. Older ones may be there already: they are deleted and replaced.
+ * Rows committed after `replicatingTs` are new to the target. Older ones may be there already, so they are deleted and replaced.
  */
 export function statementsOf(
   txns: readonly SqlTxn[],
@@ -47,7 +47,7 @@ export function statementsOf(
   const statements: SqlStatement[] = [];
   let insert = !options.safeMode;
   for (const { commitTs, changes } of txns) {
-    // Once one has to replace, those behind it in the same transaction do, too.
+    // Once one upstream transaction needs REPLACE, all later ones in the same downstream transaction use it too.
     insert &&= commitTs > replicatingTs;
     const rows = changes.flatMap((change) => divided(change, options.safeMode || commitTs < replicatingTs));
     if (options.batch && rows.length > 1) statements.push(...batched(rows, insert, options));
@@ -56,7 +56,7 @@ export function statementsOf(
   return statements;
 }
 
-/** An update of a row that may not be there, or not in its former state: what was is deleted, what is is written. */
+/** If `apart`, splits an update into a delete and an insert. This is for a row that may be missing in the target, or not in its old state. */
 function divided(change: RowChange, apart: boolean): readonly RowChange[] {
   if (change.type !== 'UPDATE' || !apart) return [change];
   return [
@@ -65,7 +65,7 @@ function divided(change: RowChange, apart: boolean): readonly RowChange[] {
   ];
 }
 
-/** One change as one statement that may be executed twice. */
+/** Returns one row change as a single statement that is safe to execute twice. */
 export function repeatableStatement(row: RowChange): string {
   return single(row, false).text;
 }
@@ -89,7 +89,7 @@ function single(row: RowChange, insert: boolean): SqlStatement {
   }
 }
 
-/** tiflow: pkg/sqlmodel/multirow.go */
+/** Combines row changes into multi-row statements: deletes, then updates, then inserts (tiflow: pkg/sqlmodel/multirow.go). */
 function batched(rows: readonly RowChange[], insert: boolean, options: Options): readonly SqlStatement[] {
   const of = (type: RowChange['type']) => rows.filter((row) => row.type === type);
   return [
@@ -174,7 +174,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '\\': '\\\\',
 };
 
-/** As Go's driver puts values into statements (go-sql-driver/mysql: escapeStringBackslash). */
+/** Formats a value as a SQL literal, as Go's driver does (go-sql-driver/mysql: escapeStringBackslash). */
 function literal({ type }: ColumnInfo, value: string | null | undefined): string {
   if (value === null || value === undefined) return 'NULL';
   if (type === 'int') return value;

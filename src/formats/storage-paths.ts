@@ -6,12 +6,12 @@ import type { ColumnInfo, TableInfo } from './row-change.ts';
 import { wireDay, wireTs } from '../model/wire-time.ts';
 
 /**
- * Where files lie (tiflow: pkg/sink/cloudstorage/path.go):
+ * The paths of a storage sink's files (tiflow: pkg/sink/cloudstorage/path.go):
  *
- *     {root}/metadata                                              how far everything is written
+ *     {root}/metadata                                              the checkpoint ts
  *     {root}/bank/accounts/meta/schema_{version}_{checksum}.json
  *     {root}/bank/accounts/{version}/2026-01-01/CDC{20 digits}.json
- *     {root}/bank/accounts/{version}/2026-01-01/meta/CDC.index     the name of the newest of them
+ *     {root}/bank/accounts/{version}/2026-01-01/meta/CDC.index     the name of the newest data file
  */
 
 export function dataFolder({ schema, table, tableVersion }: TableInfo, root: string, ms: number): string {
@@ -37,7 +37,10 @@ export function metadataText(checkpoint: Ts): string {
   return `{"checkpoint-ts":${wireTs(checkpoint)}}`;
 }
 
-/** Path and contents of a table's definition. The owner writes the one that `job` made; a span's writer any that it misses. */
+/**
+ * Returns the path and contents of a table's schema file. TiCDC's owner writes it after a DDL `job`; a span's writer adds any that is
+ * missing.
+ */
 export function schemaFile(
   info: TableInfo,
   root: string,
@@ -52,13 +55,13 @@ export function schemaFile(
     ...{ Table: table, Schema: schema, Version: 1, TableVersion: 0, ...origin },
     ...{ TableColumns: fields, TableColumnsTotal: fields.length },
   };
-  // The version has more digits than a number holds.
+  // The version is spliced in as text, because it has more digits than a JavaScript number holds.
   const body = indented(definition).replace('"TableVersion": 0', `"TableVersion": ${version}`);
   const name = `schema_${version}_${schemaChecksum(schema, table, fields)}.json`;
   return { path: `${root}/${schema}/${table}/meta/${name}`, body };
 }
 
-/** The order of the fields is part of the checksum. */
+/** A column in a schema file. The order of these fields affects the file's checksum. */
 interface SchemaColumn {
   readonly ColumnName: string;
   readonly ColumnType: string;
@@ -68,7 +71,7 @@ interface SchemaColumn {
   readonly ColumnIsPk?: string;
 }
 
-/** The ten digits in the name of a schema file, which a consumer computes again (tiflow: pkg/sink/cloudstorage/table_definition.go). */
+/** Returns the ten-digit checksum in a schema file's name, which consumers recompute (tiflow: pkg/sink/cloudstorage/table_definition.go). */
 export function schemaChecksum(schema: string, table: string, columns: readonly SchemaColumn[]): string {
   const text = indented({
     ...{ Table: table, Schema: schema, Version: 0 },

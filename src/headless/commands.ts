@@ -8,7 +8,10 @@ import type { ScenarioCommand, ScenarioDoc } from '../scenario/document/document
 import { withTimers } from '../scenario/document/with-timers.ts';
 import { libraryDoc } from '../scenario/library/index.ts';
 
-/** Scenario and faults do not know each other, so their agreement is checked here. */
+/**
+ * Validates a scenario's `fault` commands, and returns the first error or null. It is done here because the scenario and fault modules do
+ * not import each other.
+ */
 export function checkFaults(scenario: ScenarioDoc): string | null {
   for (const [i, command] of scenario.commands.entries()) {
     if (command.do !== 'fault') continue;
@@ -20,8 +23,8 @@ export function checkFaults(scenario: ScenarioDoc): string | null {
 }
 
 /**
- * Texts of the commands that somebody asked for, on top of what the library story does by itself on either timers: if one of
- * these is impossible the input was bad, while a story's own step may become impossible under another seed.
+ * Returns the texts of the commands that the user added to a library story's own script, on either timers. If one of these is refused, the
+ * input was bad, whereas a story's own command may be refused under another seed.
  */
 export function askedFor(scenario: ScenarioDoc): ReadonlySet<string> {
   const story = libraryDoc(scenario.id);

@@ -15,13 +15,16 @@ import { put } from '../model/words/statement.ts';
 
 /** What `inspect --json` prints. */
 export type InspectReport = ReturnType<typeof worded> & {
-  /** With a plan: its figures. One that the texts do not settle is null. */
+  /** The metrics of the planned change, if `--plan` was given. A metric that the pasted texts do not determine is null. */
   readonly plan?: Published;
 };
 
 export const inWords = (sentence: Sentence): string => put(sentence, english);
 
-/** Refuses a zone label that no store has. `option` is what the caller calls it. */
+/**
+ * Imports a cluster with its zones taken from the store label `label`. Fails if no store has that label; `option` names the argument in the
+ * error.
+ */
 export function importByLabel(
   readings: readonly Reading[],
   label: string | null,
@@ -34,7 +37,10 @@ export function importByLabel(
   );
 }
 
-/** `option` is what the caller calls the text. What could not be read is the likelier cause of what a plan lacks. */
+/**
+ * Parses a plan for an imported cluster; `option` names the argument in errors. If the plan lacks data, the error adds the first parse
+ * problem of the pasted texts, which is the likely cause.
+ */
 export function planBy(imported: ImportedCluster, text: string, option: string): Result<Plan> {
   const plan = planOf(imported, text);
   if (plan.ok) return plan;
@@ -43,7 +49,10 @@ export function planBy(imported: ImportedCluster, text: string, option: string):
   return fail(`${option}: ${inWords(plan.error)}${problem === undefined ? '' : ` ${inWords(problem)}`}`);
 }
 
-/** Fails when nothing could be read. Beside a plan it says only what is broken or at risk already. */
+/**
+ * Builds the report of `inspect`, and fails if nothing could be read. With a plan, the only other facts are those already broken or at
+ * risk.
+ */
 export function inspectReport(
   imported: ImportedCluster,
   usdPerGb: number,

@@ -12,10 +12,10 @@ import type { LayoutAnswer, LayoutJob } from '../scenario/layouts/runs.ts';
 import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import { didYouMean } from '../scenario/nearest.ts';
 
-/** Layouts as they were asked for. */
+/** A request to compare layouts: which layouts, under which load, seeds and failures. */
 export interface LayoutsPlan {
   readonly layouts: readonly ScenarioDoc[];
-  /** For each layout, the settings of its document that it does not use. */
+  /** For each layout, the settings of its scenario document that the comparison ignores. */
   readonly dropped: readonly (readonly string[])[];
   readonly load: LayoutLoad;
   readonly seeds: readonly number[];
@@ -28,14 +28,14 @@ export interface LayoutsReport {
   readonly v: 1;
   readonly load: LayoutLoad;
   readonly seeds: readonly number[];
-  /** No check was violated. An outage is an answer. */
+  /** True if no check was violated. An outage is a valid result, and does not make this false. */
   readonly ok: boolean;
   readonly layouts: readonly LayoutReport[];
 }
 
 export interface LayoutReport {
   readonly id: string;
-  /** The settings of its document that were not used, as paths for `--set`. */
+  /** The settings of the layout's scenario document that were ignored, as paths for `--set`. */
   readonly dropped: readonly string[];
   readonly copies: number;
   readonly regions: number;
@@ -45,18 +45,18 @@ export interface LayoutReport {
 
 export interface FailureReport {
   readonly id: string;
-  /** The zone of the application. */
+  /** The zone in which the application runs during this failure. */
   readonly from: string;
   readonly needsPerson: boolean;
-  /** What that person has to do. */
+  /** What an operator must do to restore writes; null if no operator is needed. */
   readonly remedy: Remedy | null;
-  /** The step that was played; `writesAfterMs` is null if writes did not come back on some seed. */
+  /** The operator's commands that were played, or null if there were none. `writesAfterMs` is null if writes did not resume on some seed. */
   readonly step: { readonly commands: readonly string[]; readonly writesAfterMs: Range | null } | null;
   readonly withoutServiceMs: Range | null;
   readonly stoppedRegions: Range;
   readonly lostWrites: Range | null;
   readonly writeMsAfter: Range | null;
-  /** The same in the Region that is slowest. */
+  /** The slowest Region's median write latency at the end of the run, as a range over the seeds. */
   readonly slowestMsAfter: Range | null;
   readonly runs: readonly {
     readonly seed: number;
@@ -66,10 +66,10 @@ export interface FailureReport {
   }[];
 }
 
-/** The more seeds, the longer the report: each run has its link and its outcome. */
+/** The most seeds in a layout comparison. It limits the report, which has a link and an outcome for every run. */
 export const LAYOUT_SEEDS_MAX = 200;
 
-/** Says what is wrong with `only`, in one line. */
+/** Returns a one-line error if `only` names a failure that none of the layouts has; otherwise null. */
 export function whyNoFailures({ layouts, only }: LayoutsPlan): string | null {
   const ids = [...new Set(layouts.flatMap(failuresOf).map(({ id }) => id))];
   const unknown = only?.find((id) => !ids.includes(id));
@@ -89,7 +89,7 @@ export class LayoutResults {
 
   constructor(private readonly plan: LayoutsPlan) {}
 
-  /** Fails with one line for a layout that cannot be run. */
+  /** Records one job's answer. Fails with one line if the layout cannot be run. */
   add({ layout, run }: LayoutJob, answer: LayoutAnswer): Result<null> {
     if (!answer.ok) return fail(`${layout.id} cannot be run: ${answer.error}`);
     const own = this.played.get(layout) ?? new Map<string, (typeof answer.value)[]>();
@@ -108,7 +108,7 @@ export class LayoutResults {
     return failuresOf(layout).flatMap((failure) => cellOf(failure, known) ?? []);
   }
 
-  /** Links begin with `base`. */
+  /** Builds the layouts report, with links that begin with `base`. */
   async report(base: string): Promise<LayoutsReport> {
     const { load, seeds } = this.plan;
     const layouts = await Promise.all(

@@ -13,7 +13,7 @@ export interface FaultEntry {
     readonly default: FaultParam['standard'];
     readonly choices?: FaultParam['choices'];
   })[];
-  /** As `parseAction` reads it. */
+  /** An example action that starts this fault, in the syntax of `parseAction`. */
   readonly example: string;
 }
 

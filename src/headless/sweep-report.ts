@@ -2,16 +2,16 @@ import type { NotJudgedReport, DamageReport } from '../model/report.ts';
 import type { TimersReport } from '../model/timers.ts';
 import type { WhyNotJudged } from '../model/verdict.ts';
 
-/** A range of seeds, both ends in it. */
+/** An inclusive range of seeds. */
 export interface Seeds {
   readonly from: number;
   readonly to: number;
 }
 
-/** A sweep over more would not end in anybody's lifetime; it is a slip of the keyboard. */
+/** The most seeds in a sweep. A larger sweep would never finish, so it is taken for a typo. */
 export const SEEDS_MAX = 10_000_000;
 
-/** The seeds that leave `index` when divided by `of`. */
+/** A part of a sweep: the seeds for which `seed % of` equals `index`. */
 export interface Shard {
   readonly index: number;
   readonly of: number;
@@ -19,15 +19,15 @@ export interface Shard {
 
 export const WHOLE: Shard = { index: 0, of: 1 };
 
-/** What a report stands for. Reports add up only where they differ in nothing but their seeds. */
+/** The seeds, options and scenario that a sweep report covers. Reports can be merged only if they differ in nothing but their seeds. */
 export interface Coverage extends Seeds {
   readonly shard: Shard;
-  /** No seed of the range belongs to the shard. */
+  /** True if no seed of the range belongs to the shard. */
   readonly empty: boolean;
   readonly complete: boolean;
   /** The first seed of the shard that was not run; null when complete. */
   readonly next: number | null;
-  /** `checks` is null for all of them. */
+  /** The sweep's options. `checks` is null if all checks ran. */
   readonly options: {
     readonly checks: readonly string[] | null;
     readonly shrink: boolean;
@@ -50,40 +50,46 @@ export interface FailedSeed {
 export type Seeded<T> = T & { readonly seed: number };
 type Counts = Readonly<Record<string, number>>;
 
-/** What some seeds came to. */
+/** The combined results of some seeds of a sweep. */
 export interface Findings {
   readonly seeds: number;
   readonly events: number;
   readonly failures: readonly FailedSeed[];
   readonly damage: readonly Seeded<DamageReport>[];
   readonly notJudged: readonly Seeded<NotJudgedReport>[];
-  /** Steps of the script that a seed could not carry out. */
+  /** The commands of the scenario's script that were refused, with their seeds. */
   readonly refused: readonly Seeded<{ readonly command: string }>[];
   readonly deeds: Counts;
   readonly agents: Counts;
   readonly paths: Counts;
-  /** How many seeds had each result. Reports of earlier versions lack it. */
+  /** How many seeds ended with each result. Absent in the reports of earlier versions. */
   readonly results?: Counts;
 }
 
 /** What `sweep --json` prints. */
 export interface SweepReport extends Findings {
   readonly scenario: string;
-  /** Absent in a report that is merged from shards of an earlier version. */
+  /** The timers that the runs used. Absent in a report that is merged from shards of an earlier version. */
   readonly timers?: TimersReport | undefined;
   readonly nemesis: boolean;
   readonly mix: boolean;
-  /** No seed that was run has failed. */
+  /** True if none of the seeds that were run has failed. */
   readonly ok: boolean;
-  /** The seeds with nothing in `notJudged`. */
+  /** The number of seeds that have no entry in `notJudged`. */
   readonly judged: number;
   readonly coverage: Coverage;
 }
 
-/** Why a run proves nothing. One that was only short, or a check that gave up on a key, still proves something. */
+/**
+ * The `notJudged` reasons for which a run proves nothing. A run that was only too short, or whose check gave up on a key, still proves
+ * something.
+ */
 const VOID: readonly WhyNotJudged[] = ['memory', 'recovery', 'idle'];
 
-/** No seed of a whole sweep has shown anything. A shard says nothing of the others. */
+/**
+ * True if every seed of a whole sweep went unjudged for a reason in `VOID`. Always false for a shard, which says nothing about the other
+ * shards.
+ */
 export function provesNothing({ seeds, notJudged, coverage }: SweepReport): boolean {
   const voided = new Set(notJudged.filter(({ why }) => VOID.includes(why)).map(({ seed }) => seed));
   return coverage.shard.of === 1 && seeds > 0 && voided.size === seeds;
@@ -98,7 +104,7 @@ export function seedCount({ from, to }: Seeds, shard: Shard): number {
   return Math.floor((to - firstSeed(from, shard)) / shard.of) + 1;
 }
 
-/** Adds up seeds, or whole shards. The result does not depend on their order. */
+/** Adds up the results of seeds, or of whole shards, into a sweep report. The report does not depend on their order. */
 export class Totals {
   seeds = 0;
   readonly failures: FailedSeed[] = [];
@@ -145,7 +151,7 @@ export class Totals {
       notJudged: bySeed(this.notJudged),
       refused: bySeed(this.refused),
       deeds: byName(actions),
-      // Every seed has all of these, in an order that tells cause from effect.
+      // The agent counters are not sorted by name: every seed has all of them, already ordered with causes before effects.
       agents: Object.fromEntries(agents),
       paths: byName(paths),
       coverage,

@@ -12,33 +12,33 @@ import { runAddress, writeAddress } from '../scenario/link/address.ts';
 import type { Coverage, FailedSeed, Findings, Seeds, SweepReport, Totals } from './sweep-report.ts';
 import { firstSeed, seedCount } from './sweep-report.ts';
 
-/** A sweep as it was asked for. */
+/** A request for a sweep: the scenario, seeds and options. */
 export interface Sweep extends Seeds, Pick<Coverage, 'shard' | 'options'> {
   readonly scenario: ScenarioDoc;
   readonly nemesis: boolean;
   readonly mix: boolean;
 }
 
-/** One run of a scenario with its seed. */
+/** One task of a sweep: a run of the scenario with one seed. */
 export interface SweepTask {
   readonly kind: 'sweep';
   readonly scenario: ScenarioDoc;
   readonly nemesis: boolean;
   readonly mix?: boolean;
-  /** Ids of the checks that judge; all when absent. */
+  /** The ids of the checks to run; all checks when absent. */
   readonly checks?: readonly string[] | undefined;
-  /** A failure is made as small as possible. */
+  /** True if a failing scenario should be shrunk to a minimal one. */
   readonly shrink: boolean;
 }
 
-/** Made one by one: a sweep may have millions. */
+/** Yields a sweep's tasks lazily, because there may be millions. */
 export function* tasksOf({ scenario, from, to, shard, nemesis, mix, options }: Sweep): Generator<SweepTask> {
   const how = { nemesis, mix, checks: options.checks ?? undefined, shrink: options.shrink };
   for (let seed = firstSeed(from, shard); seed <= to; seed += shard.of)
     yield { kind: 'sweep', scenario: { ...scenario, seed }, ...how };
 }
 
-/** A failure means that the cluster cannot be built. */
+/** Runs one seed, and shrinks its failure if asked to. The `Result` fails only if the cluster cannot be built. */
 export function doSweep(task: SweepTask): Result<Trial> {
   const trial = runTrial(task.scenario, task);
   if (!trial.ok || !task.shrink) return trial;
@@ -72,12 +72,12 @@ async function failedSeed(trial: Trial, base: string): Promise<FailedSeed> {
     words: failure.words,
     atMs: failure.at / US_PER_MS,
     commands: scenario.commands.map(({ at, ...action }) => formatTimed({ at, action })),
-    // Too much for one address: the document is printed by `sweep --json`'s commands.
+    // If the scenario is too large for a link, the error takes its place. `sweep --json` still lists the commands.
     link: link.ok ? `${base}${link.value}` : link.error,
   };
 }
 
-/** `totals` has the first seeds of the sweep, or all. */
+/** Builds a sweep's report. `totals` holds all its seeds, or the first ones if the sweep is incomplete. */
 export function sweepReport(sweep: Sweep, totals: Totals, version: string): SweepReport {
   const { scenario, from, to, shard, nemesis, mix, options } = sweep;
   const count = seedCount(sweep, shard);
@@ -94,7 +94,7 @@ function digestOf(scenario: ScenarioDoc): string {
   return digest.hex().slice(0, 12);
 }
 
-/** A story, its file and its link have the same fields in different orders. */
+/** A JSON replacer that sorts keys, because a story, its file and its link have the same fields in different orders. */
 function withSortedFields(_name: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));

@@ -9,7 +9,10 @@ import type { VaryRequest } from '../scenario/trade-off/request.ts';
 import { checkFaults } from './commands.ts';
 import { baseOf } from './link-base.ts';
 
-/** Only here are the kinds of faults known, whose parameters may have been varied. */
+/**
+ * Plans a trade-off and validates the fault parameters of each run, which may have been varied. `planVary` cannot, as it does not know the
+ * fault kinds.
+ */
 export function checkedPlan(
   scenario: ScenarioDoc,
   clicks: readonly number[],

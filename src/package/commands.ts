@@ -47,53 +47,56 @@ import { isPreset, presetLayout, USUAL_PRESETS } from '../scenario/layouts/prese
 /** The id of a story, or a document: complete, or only what differs from the defaults. */
 export type Scenario = string | object;
 
-/** The flags `--set`, `--on`, `--off`, `--do`, `--until` and `--timers`. */
+/** Changes to a scenario, equivalent to the flags `--set`, `--on`, `--off`, `--do`, `--until` and `--timers`. */
 export interface Overrides extends Partial<Changes> {
-  /** Applied first: the times of the other overrides are taken as given. */
+  /** The timers to switch to. They are applied first, so the times in the other overrides are not rescaled. */
   readonly timers?: TimersName;
   readonly until?: Time;
 }
 
 export interface CompareOptions extends Overrides {
   readonly seed?: number;
-  /** What each side changes on top of the overrides: `{ off: ['R-SORT'] }`, or the same as flags. */
+  /** What each side of the comparison changes on top of the overrides: `{ off: ['R-SORT'] }`, or the same as a string of flags. */
   readonly a: Partial<Changes> | string;
   readonly b: Partial<Changes> | string;
 }
 
 export interface VaryOptions extends Overrides {
   readonly seed?: number;
-  /** Lists such as `workload.threads=1,2,4`, which move together; by default the story's dial. */
+  /**
+   * The settings to vary, such as `workload.threads=1,2,4`. Several lists advance together. Default: the setting that the story's trade-off
+   * varies.
+   */
   readonly over?: readonly string[];
-  /** The alternative, written like `b` of {@link compare}. */
+  /** The alternative configuration to run at each value, written like `b` of {@link compare}. */
   readonly against?: Partial<Changes> | string;
-  /** The address that the links of points begin with. */
+  /** The URL that each point's link begins with. */
   readonly base?: string;
 }
 
 export interface SweepOptions extends Overrides {
   readonly seeds: Seeds;
   readonly shard?: Shard;
-  /** Adds random faults and operations, and then heals. */
+  /** Adds random faults and operations to each run, and then heals the faults. */
   readonly nemesis?: boolean;
-  /** Replaces the script with any actions in any order. */
+  /** Replaces the scenario's commands with random actions in random order. */
   readonly mix?: boolean;
-  /** Makes each failure as small as possible. */
+  /** Shrinks each failing scenario to a minimal one. */
   readonly shrink?: boolean;
   /** The ids of the checks to run; all of them by default. */
   readonly checks?: readonly string[];
-  /** The address that the links of failures begin with. */
+  /** The URL that each failure's link begins with. */
   readonly base?: string;
 }
 
 export interface LayoutsOptions {
-  /** Bank transfers, the default, or raw puts. */
+  /** The workload: bank transfers (the default) or raw puts. */
   readonly load?: LayoutLoad;
-  /** 1 to 3 by default. */
+  /** The seeds to run. Default: 1 to 3. */
   readonly seeds?: Seeds;
   /** The ids of the failures to run, such as `city:a`; all by default. */
   readonly only?: readonly string[];
-  /** The address that the links of runs begin with. */
+  /** The URL that each run's link begins with. */
   readonly base?: string;
 }
 
@@ -102,7 +105,7 @@ export interface InspectOptions {
   readonly plan?: string;
   /** The label of the stores that names their zone. */
   readonly zoneLabel?: string;
-  /** Dollars for a GB between zones. */
+  /** The price of traffic between zones, in dollars per GB. */
   readonly price?: number;
 }
 
@@ -203,7 +206,7 @@ export async function layouts(
   return ok(await results.report(baseOf(base)));
 }
 
-/** The scenario on production timers or on the fast ones of the stories, with its script stretched or shrunk tenfold. */
+/** Returns the scenario on production timers or on the stories' fast timers, with the times of its script scaled tenfold to match. */
 export function withTimers(scenario: Scenario, timers: TimersName): Result<ScenarioDoc> {
   const name = read('timers', shape.timersName, timers);
   if (!name.ok) return name;
@@ -211,7 +214,7 @@ export function withTimers(scenario: Scenario, timers: TimersName): Result<Scena
   return found.ok ? ok(onTimers(found.value, TIMERS_BY_NAME[name.value])) : found;
 }
 
-/** The facts in what a real cluster says of itself: one text, or several with the names that problems are reported under. */
+/** Reports facts about a real cluster from the output of its tools. Takes one text, or several with names under which problems are reported. */
 export function inspect(
   texts: string | readonly { readonly name: string; readonly text: string }[],
   options: InspectOptions = {},

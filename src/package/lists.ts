@@ -3,12 +3,12 @@ import { ACTIONS } from '../scenario/actions/index.ts';
 import type { RuleSpec } from '../scenario/rules/index.ts';
 import { RULES } from '../scenario/rules/index.ts';
 
-/** What `actions --json` prints. A copy, since the parser reads the list itself. */
+/** Returns what `actions --json` prints. It is a copy, because the parser uses the original list. */
 export function actionList(): readonly ActionSpec[] {
   return JSON.parse(JSON.stringify(ACTIONS)) as ActionSpec[];
 }
 
-/** What `rules --json` prints. A copy, since every run reads the list itself. */
+/** Returns what `rules --json` prints. It is a copy, because every run uses the original list. */
 export function ruleList(): readonly RuleSpec[] {
   return JSON.parse(JSON.stringify(RULES)) as RuleSpec[];
 }

@@ -2,15 +2,15 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Clock } from './clock.ts';
 import type { RemoteApi } from './remote.ts';
 
-/** How often it asks whether a paused run has begun to play, in real time. */
+/** How often the camera polls whether a paused run has begun to play, in real time. */
 const LOOK_MS = 10;
-/** After so many equal frames of a paused run, the rest of a pause repeats them. */
+/** After this many identical frames of a paused run, the last frame is repeated instead of taking new screenshots. */
 const STILL_FRAMES = 2;
 
 export interface Film {
-  /** Adds the page's picture. False if it is the same as the last one. */
+  /** Adds a screenshot of the page as the next frame. Returns false if it equals the previous frame. */
   shoot(): Promise<boolean>;
-  /** Adds the last picture once more. */
+  /** Adds the previous frame once more. */
   repeat(): void;
 }
 
@@ -21,11 +21,11 @@ interface Wait {
 }
 
 /**
- * Takes a video frame by frame: it moves the page's clock on by one frame, waits for the picture, and shoots. Time passes only while the
- * run plays or somebody waits, so the video does not depend on the speed of the machine.
+ * Records a video frame by frame: it advances the page's clock by one frame, waits for the paint, and takes a screenshot. Video time passes
+ * only while the run plays or the script waits, so the video does not depend on the machine's speed.
  */
 export class Camera implements Clock {
-  /** While it is set, a run that plays does not make time pass. */
+  /** While true, a playing run adds no frames to the video. */
   isStandingBy = false;
   private frames = 0;
   private equalFrames = 0;
@@ -44,7 +44,7 @@ export class Camera implements Clock {
         this.failure = { error };
         for (const { reject } of this.waits.splice(0)) reject(error);
       })
-      // Also after a failure, or a step that plays would never end.
+      // Release the page's clock even after a failure. Otherwise a demo step that plays the run would never end.
       .then(() => this.step(null));
   }
 
@@ -56,7 +56,7 @@ export class Camera implements Clock {
     if (this.failure !== null) throw this.failure.error;
     const frame = this.frames + Math.round(ms / this.frameMs);
     if (frame === this.frames || !this.isOn) return;
-    // Whoever waits may just have changed the page.
+    // The caller may just have changed the page, so take new screenshots.
     this.equalFrames = 0;
     await new Promise<void>((resolve, reject) => this.waits.push({ frame, resolve, reject }));
   }
@@ -65,7 +65,10 @@ export class Camera implements Clock {
     return this.wait(this.frameMs);
   }
 
-  /** Resolves when the last frame is taken and the page's clock runs again, with the error that ended the frames early, if any. */
+  /**
+   * Stops recording. Resolves when the last frame is taken and the page's clock runs again, with the error that ended the recording early,
+   * if any.
+   */
   async stop(): Promise<unknown> {
     this.isOn = false;
     await this.running;
@@ -79,7 +82,7 @@ export class Camera implements Clock {
 
   private async run(): Promise<void> {
     while (this.isOn) {
-      // A script may have taken its page elsewhere, and then nothing plays.
+      // The call fails if the script has navigated the page elsewhere. That counts as not playing.
       const moment = this.isStandingBy ? null : await this.raftide.moment().catch(() => null);
       const isPlaying = moment?.playing === true;
       if (isPlaying || this.waits.length > 0) await this.takeFrame(isPlaying);

@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import process from 'node:process';
 
-/** In JavaScript, because the project's scripts load it without a build. */
+/** This file is plain JavaScript, because the project's scripts load it without a build. */
 
 /**
- * Where distributions put a Chromium that Playwright can drive. The headless shell opens a page with 60 % of the work, but shows no window.
+ * Returns the paths at which distributions install a Chromium that Playwright can drive. The headless shell opens a page with 60 % of the
+ * work, but shows no window.
  *
  * @param {boolean} headed
  */
@@ -18,10 +19,10 @@ export function systemBrowsers(headed) {
 }
 
 /**
- * The browser to use, without trying it: `CHROMIUM_PATH`, else Playwright's own where it is installed (`undefined` stands for it),
- * else the system's.
+ * Returns the path of the browser to use, without starting it: `CHROMIUM_PATH`, else `undefined` for Playwright's own if that is
+ * installed, else the system's.
  *
- * @param {string} own where Playwright would have its own
+ * @param {string} own the path at which Playwright installs its own Chromium
  * @returns {string | undefined}
  */
 export function browserPath(own, headed = process.argv.includes('--headed')) {

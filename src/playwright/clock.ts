@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** The audience's time, in milliseconds: real time, or that of the video while one is recorded. */
+/** A demo's clock, in milliseconds: real time, or the video's time while one is recorded. */
 export interface Clock {
   now(): number;
   wait(ms: number): Promise<void>;
-  /** Between two positions of something that moves. */
+  /** Waits between two steps of an animation: for one video frame while recording, and otherwise not at all. */
   nextFrame(): Promise<void>;
 }
 

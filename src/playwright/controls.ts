@@ -6,19 +6,19 @@ import { DemoError, firstLine } from './errors.ts';
 import type { Pointer } from './pointer.ts';
 import type { RemoteApi } from './remote.ts';
 
-/** Something that carries out an action when it is clicked. */
+/** A button or menu item that carries out an action when it is clicked. */
 export interface Offer {
   readonly element: Locator;
   readonly words: string;
-  /** Its words in earlier releases. */
+  /** The control's label in earlier releases. */
   readonly formerly?: string;
-  /** Null where something has to be typed first, or nothing can be done. */
+  /** The control's action; null if something has to be typed first, or nothing can be done. */
   readonly action: Action | null;
-  /** '' when it can be clicked, else why not. */
+  /** Why the control is disabled; '' if it can be clicked. */
   readonly impossible: string;
 }
 
-/** Finds and works the page's controls by their `data-` attributes, which are the same in every language. */
+/** Finds and operates the page's controls by their `data-` attributes, which are the same in every language. */
 export class Controls {
   constructor(
     private readonly page: Page,
@@ -38,14 +38,14 @@ export class Controls {
     });
   }
 
-  /** A lesson has no verbs, and its picture takes no clicks. */
+  /** Leaves an open lesson for the full story view, because a lesson has no verb buttons and its stage ignores clicks. */
   async showEverything(): Promise<void> {
     if ((await this.page.locator('[data-lesson]').count()) === 0) return;
     await this.raftide.show({ look: 'story' });
     await this.settle();
   }
 
-  /** Presses one of a lesson's two buttons, and waits until it rests with its picture. */
+  /** Presses a lesson's Next or Back button, and waits until the lesson has reached and drawn its stop. */
   async turn(step: 'next' | 'back'): Promise<void> {
     const button = this.page.locator(step === 'next' ? '[data-lesson-go]' : '[data-lesson-back]');
     if ((await button.count()) === 0)
@@ -55,11 +55,11 @@ export class Controls {
     if (await button.isDisabled()) throw new DemoError(`${step}: this is the first stop`);
     await this.click(step, button);
     await this.rest();
-    // A question is no stop, so a script that counts its calls need not know of it.
+    // Skip a question: it is not a stop, so a script that counts its calls need not know of it.
     if ((await this.page.locator('[data-lesson][data-question]').count()) > 0) await this.turn(step);
   }
 
-  /** The buttons of a Your turn, once the engine has judged which can act. */
+  /** Returns the buttons of a lesson's Your turn, once the engine has determined which are enabled. */
   async switches(step: string): Promise<Pick<Offer, 'element' | 'words'>[]> {
     await this.raftide.sentence();
     await this.rest();
@@ -71,7 +71,10 @@ export class Controls {
     return (await buttons.allTextContents()).map((words, i) => ({ words, element: buttons.nth(i) }));
   }
 
-  /** Presses the sentence's button where it has one. */
+  /**
+   * Opens the Messages tool, by the sentence's button if there is one. Returns the labels of the flow's arrows, or null if no flow is
+   * shown.
+   */
   async openFlow(): Promise<string[] | null> {
     const offer = this.page.locator('[data-flow-offer]');
     if (await offer.isVisible()) await this.click('flow', offer);
@@ -95,7 +98,7 @@ export class Controls {
     await this.click('why', button);
   }
 
-  /** The page has taken a press once its run plays. */
+  /** Presses a Your turn button. Waits until the run plays, which shows that the page has handled the press, and then pauses it. */
   async pressSwitch(step: string, button: Locator): Promise<void> {
     const startsAgain = (await button.getAttribute('data-lesson-again')) !== null;
     await this.click(step, button);
@@ -122,7 +125,7 @@ export class Controls {
 
   async select(step: string, ref: EntityRef): Promise<void> {
     const thing = await this.thing(step, ref);
-    // A second click would open its menu.
+    // Do not click an item that is already selected: that would open its menu.
     if ((await thing.getAttribute('aria-pressed')) !== 'true') await this.click(step, thing);
     await this.settle();
   }
@@ -141,7 +144,7 @@ export class Controls {
       );
   }
 
-  /** The names of a trade-off's points. Its chart is fetched when it is first shown. */
+  /** Returns the names of a trade-off's points. Waits for the chart, which is loaded when it is first shown. */
   async points(step: string): Promise<string[]> {
     await this.settle();
     if ((await this.page.locator('[data-trade-off]').count()) > 0)
@@ -161,7 +164,7 @@ export class Controls {
     if (!names.includes(name))
       throw new DemoError(`point: there is no ${name}; there are ${names.join(', ')}`);
     const mark = this.page.locator(`[data-point=${JSON.stringify(name)}]`).first();
-    // Where lines meet, the dot with the focus is on top.
+    // Focus the point first: where lines cross, the focused dot is drawn on top.
     await mark.focus();
     await this.click('point', mark);
   }
@@ -172,7 +175,7 @@ export class Controls {
       .evaluateAll((all: HTMLElement[]) => all.map(({ dataset }) => dataset['verb'] ?? ''));
   }
 
-  /** Its button, or else its item in the More menu, which then stays open; null if it has neither. */
+  /** Finds a verb's button, or else its item in the More menu, which then stays open. Null if there is neither. */
   async verb(step: string, id: string): Promise<Offer | null> {
     const element = this.page.locator(
       `[data-verb=${JSON.stringify(id)}], [data-more-verb=${JSON.stringify(id)}]`,
@@ -184,14 +187,14 @@ export class Controls {
     }
     if ((await element.count()) === 0) return null;
     const { why, action } = await element.evaluate((button: HTMLElement) => ({
-      // A verb that goes back first has no action yet, and can be clicked all the same.
+      // A verb that first goes back in time has no action yet, but can still be clicked.
       why: button.ariaDisabled === 'true' ? button.title : '',
       action: button.dataset['action'] ?? 'null',
     }));
     return { element, words: id, action: JSON.parse(action) as Action | null, impossible: why };
   }
 
-  /** Opens the menu of a thing with a right click. */
+  /** Opens an entity's context menu with a right click, and returns its items. */
   async menu(step: string, ref: EntityRef): Promise<readonly Offer[]> {
     await this.click(step, await this.thing(step, ref), 'right');
     const items = this.page.getByRole('menuitem').or(this.page.locator('[data-omitted]'));
@@ -200,7 +203,7 @@ export class Controls {
       .first()
       .waitFor({ timeout: this.timeoutMs })
       .catch(() => Promise.reject(new DemoError(`${step}: ${ref} has no menu in this view`)));
-    // Rows are busy until the engine has judged them.
+    // A menu item is busy until the engine has said whether its action is possible.
     await this.page
       .locator('[role=menuitem][aria-busy=true]')
       .first()
@@ -231,11 +234,11 @@ export class Controls {
     await this.closeMenu();
     await this.page.keyboard.press('ControlOrMeta+k');
     await this.page.locator('[cmdk-input]:focus').waitFor({ timeout: this.timeoutMs });
-    // Without the space, a name alone would search the palette's list.
+    // Without the trailing space, a bare action name would only search the palette's list.
     await this.pointer.type(`${text} `);
   }
 
-  /** Does `gesture`, and waits until the run has one more command or the page says why not. Answers with the command's moment in seconds. */
+  /** Performs `gesture`, and waits until the run has a new command or the page shows why not. Returns the command's time in seconds. */
   async command(step: string, gesture: () => Promise<void>): Promise<number> {
     const before = (await this.raftide.commands()).map((command) => JSON.stringify(command));
     const told = await this.page
@@ -245,7 +248,7 @@ export class Controls {
     const answer = await this.page.evaluate(
       async ({ known, toasts, timeoutMs }) => {
         for (const end = performance.now() + timeoutMs; performance.now() < end;) {
-          // Before the commands: a click that is taken may bring a toast too, which is then no refusal.
+          // Read the toast before the commands: an accepted click may also show a toast, which must not be taken for a refusal.
           const toast = [...document.querySelectorAll<HTMLElement>('[data-toast]')].find(
             ({ dataset }) => !toasts.includes(dataset['toast']),
           );
@@ -271,7 +274,7 @@ export class Controls {
     return things.evaluateAll((all) => all.map((each) => each.getAttribute('data-ref') ?? ''));
   }
 
-  /** The reference under which this view draws a thing; undefined if it does not. */
+  /** Returns the reference under which the current view draws an entity; undefined if it is not drawn. */
   private async drawnAs(ref: EntityRef): Promise<EntityRef | undefined> {
     await this.closeMenu();
     await this.settle();
@@ -290,7 +293,10 @@ export class Controls {
     throw new DemoError(`${step}: ${JSON.stringify(ref)} names nothing${hint}`);
   }
 
-  /** The stage has a capture as its process and a store by its number, and a narrow Region only as its replicas. */
+  /**
+   * Returns the other references under which the stage may draw an entity: a capture as its process, a store by its id, and a narrow Region
+   * only as its replicas.
+   */
   private async standIns(ref: EntityRef): Promise<readonly EntityRef[]> {
     const [kind, id = ''] = ref.split(':');
     const frame = await this.raftide.frame();

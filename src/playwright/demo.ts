@@ -24,19 +24,19 @@ import type { RemoteApi } from './remote.ts';
 import { tradeOffLink } from './trade-off-link.ts';
 
 export interface Appearance extends Omit<Showing, 'caption'> {
-  /** Of the page, in CSS pixels. */
+  /** The size of the page, in CSS pixels. */
   readonly size?: { readonly width: number; readonly height: number };
 }
 
-/** Drives one page. Between two steps the run stands still, so a script gives the same run on a fast machine and a slow one. */
+/** Drives one page from a demo script. The run is paused between two steps, so a script gives the same run on a fast machine and a slow one. */
 export class Demo {
   readonly page: Page;
-  /** For what needs no pointer: `await demo.raftide.report()`. */
+  /** The page's API, for calls that need no pointer: `await demo.raftide.report()`. */
   readonly raftide: RemoteApi;
   private readonly controls: Controls;
   private readonly presenter: Presenter;
 
-  /** `openDemo` makes it. */
+  /** Use `openDemo` to create a demo. */
   constructor(
     private readonly launched: Launched,
     private readonly manner: Manner,
@@ -47,7 +47,7 @@ export class Demo {
     this.controls = this.presenter.controls;
   }
 
-  /* ---- what is shown ------------------------------------------------------------------------------------ */
+  /* ---- what is shown ----------------------------------------------------------------------------------- */
 
   /** Opens a story by its id, a link or a document, at the story's own speed. */
   async open(run: string | object): Promise<void> {
@@ -79,21 +79,21 @@ export class Demo {
     await this.controls.settle();
   }
 
-  /** Shows your words in place of the page's sentence, until the next action or `null`, and leaves time to read them. */
+  /** Shows your text in place of the page's sentence, until the next action or `null`, and leaves time to read it. */
   async caption(words: string | null): Promise<void> {
     const shown = await this.raftide.show({ caption: words });
     if (!shown.ok) throw new DemoError(shown.error);
     if (words !== null) await this.presenter.read(words);
   }
 
-  /** The sentence on the page. */
+  /** Returns the narration sentence that the page shows. */
   sentence(): Promise<string> {
     return this.presenter.sentence();
   }
 
-  /* ---- acting: each answers with the page's sentence ---------------------------------------------------------- */
+  /* ---- actions: each returns the page's sentence ------------------------------------------------------- */
 
-  /** Without a Region, these three take the one that the button names. */
+  /** Splits a Region. Without `region`, this method, `merge` and `moveLeader` use the Region that the button names. */
   split({ region, ...options }: ActionOptions & { readonly region?: number } = {}): Promise<string> {
     return this.presenter.clickVerb(
       'split',
@@ -104,7 +104,7 @@ export class Demo {
     );
   }
 
-  /** Merges into `target`, by default into the right neighbour. The last Region goes into its left one. */
+  /** Merges a Region into `target`, by default into its right neighbour. The last Region merges into its left one. */
   merge({
     region,
     target,
@@ -132,7 +132,7 @@ export class Demo {
     );
   }
 
-  /** A capture is named like `capture-a`. */
+  /** Kills a TiCDC capture, named like `capture-a`. */
   killCapture({ capture, ...options }: ActionOptions & { readonly capture?: string } = {}): Promise<string> {
     return this.presenter.clickVerb(
       'killCapture',
@@ -143,7 +143,10 @@ export class Demo {
     );
   }
 
-  /** Clicks any verb by its id, such as `slow-view` or `roll-back`, after selecting `ref`. A lasting verb undoes itself the second time. */
+  /**
+   * Clicks any verb by its id, such as `slow-view` or `roll-back`, after selecting `ref`. For a verb with a lasting effect, a second click
+   * undoes it.
+   */
   verb(id: string, options?: ActionOptions): Promise<string>;
   verb(id: string, ref: EntityRef | undefined, options?: ActionOptions): Promise<string>;
   async verb(
@@ -162,7 +165,7 @@ export class Demo {
     return this.presenter.clickVerb(step, id, [], null, { ...second, ...options });
   }
 
-  /** The Raft messages that the paused stage draws. Each `ref` can be given to `select` and `choose`. */
+  /** Pauses the run, and returns the Raft messages that the stage draws. Each `ref` can be given to `select` and `choose`. */
   async messages(): Promise<{ readonly ref: EntityRef; readonly name: string }[]> {
     await this.raftide.pause();
     await this.controls.showEverything();
@@ -170,11 +173,11 @@ export class Demo {
     return this.controls.messages();
   }
 
-  /** Opens the menu of a thing, and clicks the first action that has these words. */
+  /** Opens an entity's context menu, and clicks the first action whose label matches `words`. */
   async choose(ref: EntityRef, words: string | RegExp, options: ActionOptions = {}): Promise<string> {
     await this.presenter.prepare(options);
     const offers = (await this.controls.menu('choose', ref)).filter(({ action }) => action !== null);
-    // The former words come first, so that a program keeps choosing what it chose.
+    // Labels of earlier releases match first, so that an existing script keeps choosing the same action.
     const offer =
       offers.find((each) => contains(each.formerly ?? each.words, words)) ??
       offers.find((each) => contains(each.words, words));
@@ -192,7 +195,7 @@ export class Demo {
     );
     await this.raftide.pause();
     await this.controls.showEverything();
-    // It is not among the page's commands, and has no outcome to wait for.
+    // `continueRun` is not listed among the page's commands, and has no outcome to wait for.
     if (parsed.do === 'continueRun') {
       valueOf('do', await this.raftide.do(parsed));
       return this.sentence();
@@ -200,13 +203,16 @@ export class Demo {
     return this.presenter.act('do', () => this.controls.typeIntoPalette(formatAction(parsed)), options);
   }
 
-  /** Clicks a thing, such as `region:3` or `store:1`. */
+  /** Clicks an entity on the stage, such as `region:3` or `store:1`. */
   async select(ref: EntityRef): Promise<void> {
     await this.controls.showEverything();
     await this.controls.select('select', ref);
   }
 
-  /** Selects a range of the chart, such as `'3.8s'` to `'5.5s'`, and answers with its table as numbers. With `zoom` it fills the chart. */
+  /**
+   * Selects a time range of the chart, such as `'3.8s'` to `'5.5s'`, and returns its table as numbers. With `zoom` the range fills the
+   * chart.
+   */
   async selectRange(
     from: string,
     to: string,
@@ -223,23 +229,23 @@ export class Demo {
     return must(table, 'the table of a range');
   }
 
-  /** Opens Messages on the flow of the last action, and answers with its arrows, such as `'PD → Store 1: split'`. Null if it has none. */
+  /** Opens the Messages tool on the last action's flow, and returns its arrows, such as `'PD → Store 1: split'`. Null if there is no flow. */
   async flow(): Promise<string[] | null> {
     await this.raftide.pause();
     await this.controls.showEverything();
     return this.controls.openFlow();
   }
 
-  /* ---- lessons: a move answers with the page's sentence -- */
+  /* ---- lessons: each move returns the page's sentence -------------------------------------------------- */
 
-  /** Presses a lesson's button, and waits at the next stop, which may be the first of the next step. */
+  /** Presses a lesson's Next button, and waits at the next stop, which may be the first of the next step. */
   async next(): Promise<string> {
     await this.caption(null);
     await this.controls.turn('next');
     return this.presenter.readSentence();
   }
 
-  /** Presses Why did it break?, or in a story about a rule Now break it. Returns the headline once the cards are there. */
+  /** Presses "Why did it break?", or "Now break it" in a story about a rule. Returns the headline once the explanation's cards are shown. */
   async why(): Promise<string> {
     await this.raftide.pause();
     await this.caption(null);
@@ -247,7 +253,10 @@ export class Demo {
     return this.sentence();
   }
 
-  /** Presses the switch of a Your turn that has these words, or Start again, and pauses there. `play` and `waitFor` then stay in the lesson. */
+  /**
+   * Presses the Your turn button whose label matches `words`, or "Start again", and pauses there. `play` and `waitFor` then stay in the
+   * lesson.
+   */
   async press(words: string | RegExp): Promise<string> {
     if (typeof words !== 'string' && !(words instanceof RegExp))
       throw new DemoError(`press: expected words such as "Kill store 1", got ${JSON.stringify(words)}`);
@@ -261,7 +270,7 @@ export class Demo {
     if (await found.element.isDisabled()) throw new DemoError(`${step}: it cannot act now`);
     await this.presenter.offCamera(async () => {
       try {
-        // A press starts the run, which gets nowhere while the page's clock stands.
+        // The press starts the run, so freeze the page's clock to keep the run from advancing.
         await this.raftide.stepClock(0);
         await this.controls.pressSwitch(step, found.element);
       } finally {
@@ -271,7 +280,7 @@ export class Demo {
     return this.sentence();
   }
 
-  /** Whether no stop follows, in this lesson or in a later step of its path. */
+  /** True if no stop follows, in this lesson or in a later step of its path. */
   async isAtLastStop(): Promise<boolean> {
     // The page may still be looking for the event of the next caption.
     await this.page
@@ -287,9 +296,9 @@ export class Demo {
     return this.presenter.readSentence();
   }
 
-  /* ---- trade-offs: each answers with the page's sentence -- */
+  /* ---- trade-offs: each returns the page's sentence ---------------------------------------------------- */
 
-  /** Shows the story's dial, or a trade-off by flags of `raftide vary`, and waits for all its points. */
+  /** Shows the story's own trade-off, or one given by the flags of `raftide vary`, and waits for all its points. */
   async vary(flags = ''): Promise<string> {
     if (typeof flags !== 'string')
       throw new DemoError(
@@ -301,14 +310,14 @@ export class Demo {
     return this.presenter.readSentence();
   }
 
-  /** Clicks a point, such as `'5ms'`, which opens its run on the stage. */
+  /** Clicks a point of the trade-off chart, such as `'5ms'`, which opens that point's run on the stage. */
   async point(value: string | number, line: PointLine = 'own'): Promise<string> {
     await this.caption(null);
     await this.controls.clickPoint(nameOfPoint({ line, value: String(value) }));
     return this.presenter.readSentence();
   }
 
-  /* ---- time ------------------------------------------------------------------------------------------------- */
+  /* ---- time -------------------------------------------------------------------------------------------- */
 
   /** Jumps to a moment of the run, such as `'12.5s'`. */
   async seek(at: string): Promise<void> {
@@ -324,7 +333,10 @@ export class Demo {
     await this.presenter.playUntil('play', ((await this.raftide.moment()).at + us) / 1e6);
   }
 
-  /** Plays up to a moment, such as `'4.5s'`, or to the run's end if that comes first. It always arrives, so it has no timeout. */
+  /**
+   * Plays up to a moment, such as `'4.5s'`, or to the run's end if that comes first. One of the two is always reached, so there is no
+   * timeout.
+   */
   async playTo(at: string): Promise<void> {
     const us = microseconds('playTo', at);
     const now = (await this.raftide.moment()).at;
@@ -334,12 +346,12 @@ export class Demo {
     if (!played.ok && (await this.raftide.frame())?.run === 'running') valueOf('playTo', played);
   }
 
-  /** Plays up to an event, such as `'leader region=3'` or `'log split'`, and answers with its words. */
+  /** Plays up to an event, such as `'leader region=3'` or `'log split'`, and returns the event's description. */
   waitFor(condition: Condition): Promise<string> {
     return this.presenter.playUntil(`waitFor ${JSON.stringify(condition)}`, condition);
   }
 
-  /** Plays until the page's sentence has these words, and answers with all of it. The run stops within a frame of that. */
+  /** Plays until the page's sentence matches `words`, and returns the whole sentence. The run stops within a frame of the match. */
   async waitForSentence(words: string | RegExp): Promise<string> {
     await this.caption(null);
     const isThere = (text: string) =>
@@ -361,14 +373,14 @@ export class Demo {
     throw new DemoError(`waitForSentence ${quoted(words)}: ${why}; the page says "${sentence}"`);
   }
 
-  /** Leaves the picture standing, for a span of the audience's time. */
+  /** Waits without changing the page, for a span of real time, or of video time while recording. */
   async hold(span: string): Promise<void> {
     await this.presenter.clock.wait((microseconds('hold', span) / 1_000) * this.manner.pace);
   }
 
-  /* ---- what is kept ----------------------------------------------------------------------------------------- */
+  /* ---- pictures and videos ----------------------------------------------------------------------------- */
 
-  /** Writes a `.png` or `.jpg`. */
+  /** Writes a screenshot of the page to a `.png` or `.jpg` file. */
   async picture(file: string): Promise<void> {
     if (!/\.(png|jpe?g)$/.test(file))
       throw new DemoError(`picture: expected a file that ends in .png or .jpg, got ${file}`);
@@ -376,7 +388,7 @@ export class Demo {
     await this.page.screenshot({ path: file, timeout: this.manner.timeoutMs });
   }
 
-  /** Starts an `.mp4`, `.webm`, `.gif` or `.webp`. `stopRecording` or `close` writes it. Needs ffmpeg. */
+  /** Starts recording an `.mp4`, `.webm`, `.gif` or `.webp`. `stopRecording` or `close` writes the file. Needs ffmpeg. */
   async record(file: string, options: VideoOptions = {}): Promise<void> {
     if (this.presenter.recording !== null)
       throw new DemoError('record: a recording is running; call stopRecording first');

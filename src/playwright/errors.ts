@@ -1,7 +1,7 @@
 import type { Result } from '../base/result.ts';
 import { parseDuration } from '../model/time.ts';
 
-/** A mistake in a demo, or a program that it lacks. Its message is one line. */
+/** A mistake in a demo script, or a missing program such as ffmpeg. The message is one line. */
 export class DemoError extends Error {
   override readonly name = 'DemoError';
 }
@@ -11,12 +11,15 @@ export function valueOf<T>(step: string, result: Result<T>): T {
   return result.value;
 }
 
-/** Playwright's messages go on with a log of its calls. */
+/** Returns the first line of an error's message, without the call log that Playwright appends. */
 export function firstLine(error: unknown): string {
   return (error instanceof Error ? error.message : String(error)).trim().split('\n', 1)[0] ?? '';
 }
 
-/** A bare number is refused: documents would read it as microseconds, the page as seconds and Playwright as milliseconds. */
+/**
+ * Parses a time with a unit into microseconds. A bare number is refused: documents would read it as microseconds, the page as seconds and
+ * Playwright as milliseconds.
+ */
 export function microseconds(step: string, time: unknown): number {
   const us = typeof time === 'string' && /[^\d\s.,]/.test(time) ? parseDuration(time) : null;
   if (us === null)

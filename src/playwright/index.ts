@@ -14,9 +14,9 @@ export type { VideoOptions } from './recorder.ts';
 export type { RemoteApi } from './remote.ts';
 
 export interface DemoOptions extends Appearance, LaunchOptions {
-  /** The moment to start at, such as `'3s'`. Default: that of the link, else the beginning. */
+  /** The moment to start at, such as `'3s'`. Default: the link's moment, or else the beginning. */
   readonly at?: string;
-  /** Multiplies the time that the pointer takes, and all pauses for the audience. With 0 there are none. Default: 1. */
+  /** Scales the duration of pointer movements and of all pauses for the audience; 0 removes them. Default: 1. */
   readonly pace?: number;
   /** The longest that one step may wait: in real time, or in the video's time while one is recorded. Default: `'2m'`. */
   readonly timeout?: string;

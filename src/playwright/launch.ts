@@ -7,7 +7,10 @@ import { listenWithPage } from '../cli/page-server.ts';
 import { browserPath } from './chromium.mjs';
 import { DemoError, firstLine } from './errors.ts';
 
-/** Required, not imported: a missing package must give our message, and a top-level `await` would shut out CommonJS projects. */
+/**
+ * Loads Playwright with `require`, not `import`: a missing package must give our message, and a top-level `await` would shut out CommonJS
+ * projects.
+ */
 function requirePlaywright(): typeof Playwright {
   const require = createRequire(import.meta.url);
   try {
@@ -16,7 +19,7 @@ function requirePlaywright(): typeof Playwright {
     const error = new DemoError(
       'raftide/playwright needs Playwright: npm install --save-dev playwright-core',
     );
-    // Its stack would only show Node's loader.
+    // Drop the error's stack, which would only show Node's loader.
     error.stack = String(error);
     throw error;
   }
@@ -28,13 +31,13 @@ const { chromium } = requirePlaywright();
 export interface LaunchOptions {
   /** Where Raftide is served. Default: what `page` shows, if that is Raftide; else the package's own page, on a free port. */
   readonly url?: string;
-  /** A page of yours, which stays open after the demo. Default: a new Chromium. */
+  /** Your own Playwright page, which stays open after the demo. Default: a page in a new Chromium. */
   readonly page?: Playwright.Page;
   /** Shows the browser's window. */
   readonly headed?: boolean;
 }
 
-/** A browser page with Raftide on it. `close` ends only what was started for it. */
+/** A browser page that shows Raftide. `close` ends only the browser and server that were started for it. */
 export interface Launched {
   readonly page: Playwright.Page;
   close(): Promise<void>;
@@ -50,7 +53,7 @@ export async function launchPage(options: LaunchOptions, size: Playwright.Viewpo
     if (page === undefined) {
       const browser = await launchChromium(options.headed ?? false);
       started.push(browser);
-      // The service worker would fetch every file of the page during the demo.
+      // Block the service worker, which would fetch every file of the page during the demo.
       page = await browser.newPage({ viewport: size, locale: 'en-US', serviceWorkers: 'block' });
     }
     if (url === undefined && !(await hasRaftide(page))) {
@@ -71,7 +74,7 @@ async function launchChromium(headed: boolean): Promise<Playwright.Browser> {
   try {
     return await chromium.launch({
       headless: !headed,
-      // Without a window, a GPU is emulated, which is slower than none.
+      // Headless Chromium emulates a GPU, which is slower than using none.
       args: headed ? [] : ['--disable-gpu'],
       ...(executablePath === undefined ? {} : { executablePath }),
     });

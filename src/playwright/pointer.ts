@@ -2,7 +2,7 @@ import type { Locator, Page } from 'playwright-core';
 import type { Clock } from './clock.ts';
 
 const GLIDE_MS = 550;
-/** Long enough to see what the page previews under the pointer. */
+/** How long the pointer hovers before a click: long enough to see the page's preview. */
 const HOVER_MS = 250;
 const KEY_MS = 35;
 
@@ -21,7 +21,7 @@ export class Pointer {
     const timeout = this.timeoutMs;
     await target.scrollIntoViewIfNeeded({ timeout });
     const box = await target.boundingBox({ timeout });
-    // Right of the middle, where the pointer hides less of a label.
+    // Click right of the middle, where the pointer hides less of a label.
     const position = { x: (box?.width ?? 0) * 0.75, y: (box?.height ?? 0) * 0.5 };
     if (box !== null) await this.glideTo(box.x + position.x, box.y + position.y);
     await target.click({ button, position, timeout });
@@ -31,7 +31,7 @@ export class Pointer {
     const start = this.clock().now();
     for (const [i, letter] of Array.from(text).entries()) {
       await this.page.keyboard.type(letter);
-      // Counted from the start, since a frame may be longer than the time between two keys.
+      // Time each key from the start, since a video frame may be longer than the time between two keys.
       const leftMs = start + (i + 1) * KEY_MS * this.pace - this.clock().now();
       if (leftMs > 0) await this.clock().wait(leftMs);
     }
@@ -43,7 +43,7 @@ export class Pointer {
     await this.page.evaluate(drawPointer);
     const from = this.at ?? { x: x + 160, y: y - 120 };
     const start = this.clock().now();
-    // By the clock, not in counted steps: a slow machine makes fewer of them.
+    // Move by elapsed time and not by a fixed number of steps, so that a slow machine only makes fewer steps.
     for (let part = 0; part < 1;) {
       part = this.pace === 0 ? 1 : Math.min(1, (this.clock().now() - start) / (GLIDE_MS * this.pace));
       const eased = part * part * (3 - 2 * part);
@@ -55,7 +55,7 @@ export class Pointer {
   }
 }
 
-/** Runs in the page. */
+/** Adds a drawn mouse pointer that follows the real one. Runs in the browser. */
 function drawPointer(): void {
   if (document.querySelector('[data-pointer]') !== null) return;
   const pointer = document.createElement('div');

@@ -11,7 +11,7 @@ import type { Recording } from './recorder.ts';
 import { remoteApi } from './remote.ts';
 import type { RemoteApi } from './remote.ts';
 
-/** How long an audience gets for a sentence. */
+/** How long the audience gets to read a sentence: a base time, plus a time per character. */
 const READING_MS = { first: 800, perLetter: 35 };
 const TIMEOUT_LOOK_MS = 100;
 
@@ -19,8 +19,8 @@ export interface ActionOptions {
   /** By default the run plays until the page has measured what the action cost. With `false` it pauses at the action. */
   readonly wait?: boolean;
   /**
-   * Whether the story's later commands stay. By default a click with the dock closed drops them, and any other action keeps them.
-   * With `true`, a click opens the dock first.
+   * Whether the story's later commands are kept. By default a click with the dock closed drops them, and any other action keeps them. With
+   * `true`, a click opens the dock first.
    */
   readonly keepScript?: boolean;
 }
@@ -59,7 +59,10 @@ export class Presenter {
     if (keepScript === true) await this.raftide.show({ look: 'instruments' });
   }
 
-  /** Clicks a verb's button, or its item under More. If that would not do what is `wanted`, it uses the menu of the first of `things`. */
+  /**
+   * Clicks a verb's button, or its item under More. If that would not do what is `wanted`, it uses the context menu of the first of
+   * `things`.
+   */
   async clickVerb(
     step: string,
     id: string,
@@ -80,14 +83,14 @@ export class Presenter {
       for (const ref of things) await this.controls.selectTarget(step, ref);
       await this.controls.settle();
       const button = await this.controls.verb(step, id);
-      // A button without an action goes back in time first, or else is disabled.
+      // A button without an action either goes back in time first, or is disabled.
       const hasMenu = wanted !== null && things.length > 0;
       if (
         button !== null &&
         (isWanted(button) || (button.action === null && (button.impossible === '' || !hasMenu)))
       )
         return this.take(step, button, options);
-      // The button has chosen another target, or is stricter than the engine. The menu has the engine's verdict.
+      // The button has chosen another target, or is stricter than the engine. Fall back to the context menu, which asks the engine.
       await this.controls.closeMenu();
     }
     if (wanted === null)
@@ -130,7 +133,7 @@ export class Presenter {
     return sentence;
   }
 
-  /** While `work` lasts, a run that plays adds no frames to the video. */
+  /** Runs `work` without recording: a run that plays meanwhile adds no frames to the video. */
   async offCamera(work: () => Promise<void>): Promise<void> {
     const camera = this.recording?.camera ?? { isStandingBy: false };
     camera.isStandingBy = true;
@@ -146,7 +149,7 @@ export class Presenter {
     const { timeoutMs } = this.manner;
     const endMs = clock.now() + timeoutMs;
     let isLate = false;
-    // Repeated, because a pause has no effect on a run that has not begun to play.
+    // After the timeout, pause repeatedly, because a pause has no effect on a run that has not begun to play.
     const timer = setInterval(() => {
       isLate = clock.now() >= endMs;
       if (isLate) this.raftide.pause().catch(() => undefined);

@@ -10,9 +10,9 @@ import { DemoError, firstLine, microseconds, positive } from './errors.ts';
 import { remoteApi } from './remote.ts';
 
 export interface VideoOptions {
-  /** In pixels. Default: the page's. */
+  /** The video's width in pixels. Default: the page's width. */
   readonly width?: number;
-  /** Default: 30, and 10 for a GIF or WebP. */
+  /** Frames per second. Default: 30, and 10 for a GIF or WebP. */
   readonly fps?: number;
   /** Speeds the video up or slows it down to this length, such as `'15s'`. Default: as long as the demo takes for an audience. */
   readonly length?: string;
@@ -20,12 +20,12 @@ export interface VideoOptions {
 
 export interface Recording {
   readonly camera: Camera;
-  /** Writes the video. */
+  /** Ends the recording and writes the video file. */
   stop(): Promise<void>;
 }
 
 interface Format {
-  /** An animation stores what changes between frames, so it needs frames without JPEG's noise. */
+  /** The image format of the captured frames. GIF and WebP store what changes between frames, so they need frames without JPEG's noise. */
   readonly frames: 'jpeg' | 'png';
   readonly fps: number;
   readonly filter: string;
@@ -46,8 +46,8 @@ const FORMATS: Readonly<Record<string, Format>> = {
 };
 
 /**
- * Keeps a picture of each frame, and has ffmpeg encode them afterwards. Playwright's own recorder goes by the wall clock, needs a
- * download of its own, and writes only WebM.
+ * Starts a recording that saves a screenshot for each frame, and has ffmpeg encode them afterwards. Playwright's own recorder follows the
+ * wall clock, needs a separate download, and writes only WebM.
  */
 export async function startRecording(page: Page, file: string, options: VideoOptions): Promise<Recording> {
   const format = FORMATS[path.extname(file).toLowerCase()];
@@ -59,7 +59,7 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
     options.length === undefined ? null : positive('length', microseconds('length', options.length)) / 1_000;
   const fps = positive('fps', options.fps ?? format.fps);
   const width = options.width === undefined ? 'iw' : positive('width', options.width);
-  // What is missing is said now, not after the talk.
+  // Check for ffmpeg now, so that a missing one is reported before the demo and not after it.
   await ffmpeg(['-version']);
   mkdirSync(path.dirname(file), { recursive: true });
   const session = await page
@@ -90,7 +90,7 @@ export async function startRecording(page: Page, file: string, options: VideoOpt
     async stop() {
       try {
         const failure = await camera.stop();
-        // A page that is already closed still gets its video.
+        // The video is written even if the page has already been closed.
         if (!page.isClosed()) {
           if (failure !== undefined)
             throw new DemoError(`record: a frame could not be taken (${firstLine(failure)})`);

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import type { RaftideApi } from '../model/page-api.ts';
-// For the type of `window.raftide`.
+// Imported for the type of `window.raftide`.
 import type {} from '../package/window.ts';
 
 /** The calls of `window.raftide`, made from Node. */
@@ -13,7 +13,7 @@ export function remoteApi(page: Page): RemoteApi {
       [name, args],
     );
   return new Proxy({} as RemoteApi, {
-    // With a `then`, it would be taken for a promise.
+    // The proxy must have no `then`, or it would be taken for a promise.
     get: (_, name) =>
       typeof name === 'string' && name !== 'then' ? (...args: unknown[]) => call(name, args) : undefined,
   });

@@ -8,14 +8,14 @@ import type { TraceEvent } from '../model/trace.ts';
 
 /** A message between processes. A frozen plain object; `bytes` is its size on the wire. */
 export interface Message {
-  /** `area.verb`, e.g. `raft.batch`, `raw.put`, `pd.tso-request`. */
+  /** The message's kind, as `area.verb`: `raft.batch`, `raw.put`, `pd.tso-request`. */
   readonly kind: string;
   readonly bytes: number;
-  /** How many of its bytes are log entries. */
+  /** How many of the message's bytes are log entries. */
   readonly payloadBytes?: number;
 }
 
-/** A message for a process that is gone, as it reaches the one that has its address now. */
+/** Wraps a message that was sent to a removed process, for delivery to the process that now has its address. */
 export interface Misdirected extends Message {
   readonly kind: 'net.misdirected';
   readonly meantFor: ProcessId;
@@ -33,37 +33,36 @@ export interface Work {
 }
 
 /**
- * A simulated server. It is called with one thing at a time and affects the world only through the
- * {@link Context} it is handed. Its state is plain data: `clone()` copies containers and shares frozen
- * records. What is durable is what `afterCrash()` keeps.
+ * A simulated server. It handles one event at a time and affects the world only through the {@link Context} it is handed. Its state is
+ * plain data: `clone()` copies containers and shares frozen records. Its durable state is whatever `afterCrash()` keeps.
  */
 export interface Actor {
-  /** Writes that arrive during an fsync share the next one. Without it, each `ctx.write` has its own. */
+  /** If true, writes that arrive during an fsync share the next fsync. Otherwise each `ctx.write` has its own. */
   readonly groupCommit?: true;
-  /** The process begins to run: first start, or restart after a crash. */
+  /** Called when the process starts: for the first time, or after a crash. */
   start(ctx: Context): void;
   receive(from: ProcessId, message: Message, ctx: Context): void;
   timer(timer: Timer, ctx: Context): void;
-  /** A `ctx.write` is on disk now: survives a crash. */
+  /** Called when a `ctx.write` has reached the disk and would survive a crash. */
   written(work: Work, ctx: Context): void;
-  /** A `ctx.enqueue` on a lane was worked off. */
+  /** Called when a lane has finished the work of a `ctx.enqueue`. */
   worked(lane: string, work: Work, ctx: Context): void;
   /**
-   * The connection to `peer` broke or did not open (it crashed, refused, was silent too long or lost a packet for good). Everything
-   * that waits or is in flight on it is lost. The next send opens a new connection.
+   * Called when the connection to `peer` broke or did not open: the peer crashed, refused or was silent too long, or a packet was lost for
+   * good. All messages that wait or are in flight on the connection are lost. The next send opens a new one.
    */
   disconnected(peer: ProcessId, ctx: Context): void;
-  /** A cheap copy for a keyframe: mutating either must not show in the other. */
+  /** Returns a cheap copy of the actor for a keyframe. Mutating one must not affect the other. */
   clone(): Actor;
-  /** What a new process finds on this one's disk. Called at restart. */
+  /** Returns the actor that a restart begins with, which has only what was on disk. */
   afterCrash(): Actor;
-  /** Records of what a crash would take with it now. The kernel traces them, since a process that dies cannot. */
+  /** Returns trace events for what a crash would lose now. The kernel traces them, since a dying process cannot. */
   lostInCrash?(): readonly TraceEvent[];
-  /** Random streams that it holds itself, beside those of {@link Context.rng}. A reroll changes them. */
+  /** The random streams that the actor holds itself, besides those of {@link Context.rng}. `World.reroll` changes them too. */
   streams?(): Iterable<Rng>;
 }
 
-/** The one way out. Valid only during the call it was passed to. */
+/** An actor's only interface to the world. Valid only during the call it was passed to. */
 export interface Context {
   readonly self: ProcessId;
   /** This process's monotonic clock, µs since the run began; drifts, never steps. */
@@ -74,24 +73,27 @@ export interface Context {
   rng(stream: string): Rng;
   /** Sends on the ordered connection to `to` (opened when needed). */
   send(to: ProcessId, message: Message): void;
-  /** `timer` fires after `delayUs` of this process's monotonic time. There is no cancel: check on arrival. */
+  /**
+   * Fires `timer` after `delayUs` of this process's monotonic time. Timers cannot be cancelled, so the actor must check whether one still
+   * applies.
+   */
   setTimer(delayUs: number, timer: Timer): void;
-  /** Appends to the disk's queue; `written(work)` follows when it is durable. In order. */
+  /** Queues a disk write; `written(work)` is called when it is durable. Writes complete in order. */
   write(work: Work, bytes: number): void;
   /**
-   * Appends to a serial local mailbox with a service time; `worked(lane, work)` follows. In order per lane; a `tag` (such
-   * as `region:3`) names whose work it is, so that a fault can stop that alone: then the order holds per tag.
+   * Queues work on a lane, a serial local queue with a service time; `worked(lane, work)` is called when it is done. Work completes in
+   * order per lane. A `tag` such as `region:3` lets a fault stall only that tag's work; the order then holds per tag.
    */
   enqueue(lane: string, work: Work, costUs: number, tag?: string): void;
-  /** The writes that active faults make this process refuse, the oldest fault first. */
+  /** The rules by which active faults make this process refuse writes, the oldest fault first. */
   refusals(): readonly WriteRefusal[];
   trace(event: TraceEvent): void;
-  /** Tells whoever measures the service. Unlike `trace`, it leaves no record. */
+  /** Reports a client request to the service metrics. Unlike `trace`, it leaves no trace record. */
   report(event: RequestEvent): void;
   /** The value of a limit in this run. */
   limit(id: LimitId): number;
-  /** Whether `count` is at the limit or beyond it. If so, the limit's mark is counted. */
+  /** True if `count` is at the limit or beyond it. If so, the limit's coverage point is counted. */
   reaches(id: LimitId, count: number, region?: RegionId): boolean;
-  /** Counts a rare case, unless `condition` is false. It leaves no record and changes nothing in the run. */
+  /** Counts a coverage point for a rare case, unless `condition` is false. It leaves no trace record and changes nothing in the run. */
   sometimes(id: SometimesId, condition?: boolean, region?: RegionId): void;
 }

@@ -19,12 +19,12 @@ export interface LinkCondition {
 const HEALTHY: LinkCondition = { cut: false, addUs: 0, lossPpm: 0 };
 
 /**
- * The set of active faults, and the condition of every part as a fold over it. Healing removes one fault;
- * what the others do remains.
+ * The set of active faults, from which the condition of each link, disk, lane and clock is computed. Healing removes one fault; the effects
+ * of the others remain.
  */
 export class Conditions {
   private faults: readonly ActiveFault[] = [];
-  /** Changes with every change of the set; lets callers cache a fold. */
+  /** Incremented whenever the set of faults changes, so that callers can cache what they derive from it. */
   version = 0;
 
   get active(): readonly ActiveFault[] {
@@ -62,7 +62,7 @@ export class Conditions {
     return { cut, addUs, lossPpm };
   }
 
-  /** Extra fsync time, or null while the disk is stalled. */
+  /** Returns the extra time of a process's fsync in µs, or null while its disk is stalled. */
   disk(process: ProcessId): number | null {
     let addUs = 0;
     for (const fault of this.faults) {
@@ -87,8 +87,8 @@ export class Conditions {
   }
 
   /**
-   * What of a lane stands still: all of it, or only work with `tag`; null when the work goes on. An effect on `scan` holds
-   * for the lanes `scan/0`, `scan/1` … too.
+   * Returns whether a whole lane is stalled, or only its work with `tag`; null if neither. A stall of `scan` also applies to the lanes
+   * `scan/0`, `scan/1` ….
    */
   laneStall(process: ProcessId, lane: string, tag: string): 'lane' | 'tag' | null {
     let found: 'tag' | null = null;
@@ -103,7 +103,7 @@ export class Conditions {
     return found;
   }
 
-  /** Extra time for each batch of a lane's work. */
+  /** Returns the extra time that faults add to each batch of a lane's work. */
   laneDelayUs(process: ProcessId, lane: string): number {
     let addUs = 0;
     for (const fault of this.faults)

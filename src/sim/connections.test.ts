@@ -8,13 +8,16 @@ import type { World } from './world.ts';
 
 const MS = 1_000;
 
-/** Runs on, and counts how often `a` has lost its connection to `b`. The keepalive timeout is 50 ms, so data may wait for 11.5 ms. */
+/**
+ * Runs the world to `ms`, and counts how often `a` has lost its connection to `b`. The keepalive timeout is 50 ms, so data may wait for
+ * 11.5 ms.
+ */
 function lossesBy(world: World, ms: number): number {
   runTo(world, ms * MS);
   return toy(world, 'a').happened.filter((line) => line === 'lost b').length;
 }
 
-/** `a` and `b` at 10 ms, with an open connection and empty logs. A handshake is tried every 4 ms, for 20 ms. */
+/** Returns a world at 10 ms, in which `a` and `b` have an open connection and empty logs. A handshake is tried every 4 ms, for 20 ms. */
 function connected(net: Partial<NetConfig> = {}): World {
   const world = toyWorld(2, 1, net);
   runTo(world, 0);
@@ -328,7 +331,7 @@ test('times of a connection that have passed say nothing: a world that forgets t
   const [settled, other] = worlds;
   for (let round = 0; round < 40; round++) {
     for (const world of worlds) {
-      // Now and then the next ones are sent while the last ones are on their way.
+      // Some messages are sent while those of the previous round are still in flight.
       runTo(world, round * 700);
       sendNumbers(world, 'a', 'b', round, round);
       sendNumbers(world, 'b', 'a', round);

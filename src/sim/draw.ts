@@ -1,8 +1,8 @@
 import type { Rng } from '../base/rng.ts';
 
 /**
- * Quantiles of the exponential distribution with mean 1000, at (i + ½) / 64. An integer table instead of a
- * logarithm: transcendental functions differ in the last bit between engines.
+ * Quantiles of the exponential distribution with mean 1000, at (i + ½) / 64. An integer table is used instead of a logarithm, because
+ * transcendental functions differ in the last bit between JavaScript engines.
  */
 const EXPONENTIAL = [
   8, 24, 40, 56, 73, 90, 107, 125, 143, 161, 179, 198, 217, 237, 257, 277, 298, 319, 341, 363, 386, 409, 433,
@@ -11,7 +11,7 @@ const EXPONENTIAL = [
   3753, 4852,
 ];
 
-/** A whole number, exponentially distributed around `mean` (of any unit). One draw, always. */
+/** Returns an exponentially distributed integer with the given `mean`, in any unit. Always takes exactly one random draw. */
 export function exponential(rng: Rng, mean: number): number {
   const quantile = EXPONENTIAL[rng.next() >>> 26] as number;
   return Math.floor((quantile * mean) / 1000);

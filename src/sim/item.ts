@@ -6,9 +6,9 @@ import type { Message, Timer } from './actor.ts';
 export type Item = Delivery | LocalItem;
 
 /**
- * What becomes of a message when nothing else stops it. `lost`: like a packet that is never sent again, it breaks its
- * connection and takes with it what follows there. `discarded`: it alone is missing. `buffered`: it has reached the machine of a
- * paused process, where no cut can stop it.
+ * What happens to a message if nothing else stops it. `lost`: like a packet that is never resent, it breaks its connection, and later
+ * messages on that are lost too. `discarded`: only this message is dropped. `buffered`: it has reached the machine of a paused process, so
+ * no cut can stop it.
  */
 export type Fate = 'arrives' | 'lost' | 'discarded' | 'buffered';
 
@@ -18,15 +18,18 @@ export interface Delivery {
   readonly cause: number;
   readonly from: ProcessId;
   readonly to: ProcessId;
-  /** It was sent to a process that is gone, whose address `to` has now. */
+  /** The removed process that the message was sent to, if `to` has taken over its address; otherwise null. */
   readonly meantFor: ProcessId | null;
   readonly message: Message;
   readonly sentAt: SimTime;
   readonly dueAt: SimTime;
   readonly epoch: number;
-  /** Decided when it was sent, or by hand on its way; told when it would have arrived. */
+  /** Whether the message will be lost. Decided at sending, or by a user's action in flight, and applied when the message is due. */
   readonly fate: Fate;
-  /** Its way was clear when it was sent, so it is in the traffic already. Any other counts only if it arrives. */
+  /**
+   * True if the message was added to the traffic totals at sending, because its path was clear. Any other message counts only if it
+   * arrives.
+   */
   readonly isCounted: boolean;
 }
 
@@ -46,7 +49,7 @@ export interface LocalItem {
   readonly to: ProcessId;
   readonly incarnation: number;
   readonly timer: Timer | null;
-  /** Lane name, or the peer of a disconnection. */
+  /** The lane's name for a lane item, or the peer's id for a connection item. */
   readonly name: string;
   readonly epoch: number;
 }

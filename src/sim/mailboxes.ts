@@ -5,9 +5,9 @@ import type { LocalItem } from './item.ts';
 import type { Process } from './process.ts';
 import type { World } from './world.ts';
 
-/* What serves the disk and the lanes of processes. `lane` is null for the disk. */
+/* Serves the queues (mailboxes) of each process's disk and lanes. `lane` is null for the disk. */
 
-/** Puts the head of a mailbox into service when nothing is. */
+/** Starts serving the first entry of a disk's or lane's queue, unless one is already in service. */
 export function serve(world: World, process: Process, lane: string | null): void {
   const mailbox = lane === null ? process.disk : process.lane(lane);
   if (mailbox.busy) return;
@@ -37,7 +37,7 @@ export function serve(world: World, process: Process, lane: string | null): void
   world.pushLocal(lane === null ? 'disk' : 'lane', process, world.now + cost, lane ?? '', null);
 }
 
-/** The disk wrote what it had in service; while it stands still, that is held. */
+/** Completes the disk write in service and calls `written`. While the disk is stalled, the completion is held instead. */
 export function onDiskDone(world: World, process: Process, item: LocalItem, ctx: Context): void {
   if (world.conditions.disk(process.id) === null) {
     process.held.push(item);
@@ -51,7 +51,10 @@ export function onDiskDone(world: World, process: Process, item: LocalItem, ctx:
   for (const work of group) process.actor.written(work, ctx);
 }
 
-/** A lane is through with what it had in service; while it stands still, that is held, or set aside for its tag. */
+/**
+ * Completes a lane's work in service and calls `worked`. If the lane is stalled, the completion is held; if only its tag is, the work is
+ * set aside.
+ */
 export function onLaneDone(world: World, process: Process, item: LocalItem, ctx: Context): void {
   const { name } = item;
   const lane = process.lane(name);
@@ -72,7 +75,7 @@ export function onLaneDone(world: World, process: Process, item: LocalItem, ctx:
   process.actor.worked(name, work, ctx);
 }
 
-/** What was set aside goes on where its tag may. */
+/** Resumes the lane work that was set aside, if its tag is no longer stalled. */
 export function recallAside(world: World, process: Process): void {
   for (const [name, lane] of process.lanes) {
     if (lane.asideDepth === 0) continue;

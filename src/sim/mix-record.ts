@@ -7,7 +7,10 @@ import type { TraceEvent } from '../model/trace.ts';
 
 const UNHASHED = new Map<string, 'record' | readonly string[]>(Object.entries(EXPLANATIONS));
 
-/** Mixes a record's time, its process, and its fields in the order in which they were written. Explanations are left out. */
+/**
+ * Hashes a trace record into the fingerprint: its time, its process, and its fields in the order in which they were written. Records and
+ * fields that only explain are left out.
+ */
 export function mixRecord(fingerprint: Fingerprint, at: SimTime, by: ProcessId, event: TraceEvent): void {
   const unhashed = UNHASHED.get(event.kind);
   if (unhashed === 'record') return;

@@ -13,23 +13,23 @@ import type { Process } from './process.ts';
  *     closed ──handshake──▶ open ──a message is lost──────────────────────────────────▶ dead
  *                             └───the receiver loses power──▶ half-open ──next message──┘
  *
- * While it is closed or open, a message that cannot pass waits in the backlog. On a dead one all messages are lost.
- * A reset or a timeout closes it from any state, and the actors learn of that by `disconnected`.
+ * While it is closed or open, a message that cannot pass waits in the backlog. On a dead one all messages are lost. A reset or a timeout
+ * closes it from any state, and the actors learn of that by `disconnected`.
  */
 export class Direction {
-  /** Raised when the connection breaks; a message of an older epoch is lost. */
+  /** Incremented when the connection breaks; a message of an older epoch is lost. */
   epoch = 0;
   state: 'closed' | 'open' | 'half-open' | 'dead' = 'closed';
-  /** What waits behind a cut or for the handshake, oldest first. */
+  /** The messages that wait for a cut link to heal or for the handshake, oldest first. */
   backlog: Delivery[] = [];
-  /** When a reset arrives or the sender gives up; null while nothing is wrong. */
+  /** When the connection will break, by a reset or the sender's timeout; null while nothing is wrong. */
   breaksAt: SimTime | null = null;
-  /** The sender's keepalive waits for a paused receiver. */
+  /** True while the sender's keepalive ping waits for a paused receiver. */
   pinging = false;
   lastDueAt: SimTime = 0;
-  /** When the last byte handed to the link will have left. */
+  /** When the link will have sent the last byte handed to it. */
   freeAt: SimTime = 0;
-  /** The sum of `payloadBytes` of the messages that have crossed. */
+  /** The sum of `payloadBytes` of the messages that have crossed in this direction. */
   payloadBytes = 0;
   readonly rng: Rng;
 
@@ -37,7 +37,7 @@ export class Direction {
     this.rng = rng;
   }
 
-  /** The connection is over: what is still on its way belongs to no connection any more. */
+  /** Ends the connection. Messages still in flight keep the old epoch, and will be lost. */
   end(): void {
     this.epoch++;
     this.state = 'closed';
@@ -45,7 +45,7 @@ export class Direction {
     this.pinging = false;
   }
 
-  /** What lies in the past says nothing any more. */
+  /** Resets past times to 0 before serialisation, since they no longer have any effect. */
   settle(now: SimTime): void {
     if (this.lastDueAt <= now) this.lastDueAt = 0;
     if (this.freeAt <= now) this.freeAt = 0;
@@ -68,19 +68,23 @@ export class Direction {
 /** One-way latency from a zone to another, µs, for the pairs that have their own. */
 export type ZoneLatencies = ReadonlyMap<ZoneId, ReadonlyMap<ZoneId, number>>;
 
-/** One-way latency without the tail, µs. */
+/** Returns the one-way latency between two processes without jitter, in µs. */
 export function baseLatencyUs(
   { net, zoneLatencies }: { readonly net: NetConfig; readonly zoneLatencies?: ZoneLatencies },
   from: Process,
   to: Process,
 ): number {
   const own = zoneLatencies?.get(from.zone)?.get(to.zone);
-  // A broker or a database is listed in a zone but stands outside the cluster, so a short distance brings it no nearer.
+  // A broker or database is listed in a zone but is outside the cluster, so its latency is at least `crossClusterUs`, however near the
+  // zones are.
   if (from.cluster !== to.cluster && from.kind !== 'client') return Math.max(net.crossClusterUs, own ?? 0);
   return from.zone === to.zone ? net.intraAzUs : (own ?? net.crossAzUs);
 }
 
-/** When a message of `bytes` sent now arrives; keeps the order of the connection. Always draws once. */
+/**
+ * Returns when a message of `bytes` that is sent now arrives, never before an earlier one on the connection. Always takes exactly one
+ * random draw.
+ */
 export function arrivalAt(
   net: NetConfig,
   direction: Direction,

@@ -7,7 +7,7 @@ import type { WriteRefusal } from '../model/target-errors.ts';
 import type { TraceEvent } from '../model/trace.ts';
 import type { Context, Message, Timer, Work } from './actor.ts';
 
-/** Passes everything on. Who stands between an actor and its context extends it with what goes another way. */
+/** A `Context` that forwards every call to another. Subclasses override the calls that they intercept between an actor and its context. */
 export class PassingContext implements Context {
   protected readonly ctx: Context;
 

@@ -8,7 +8,7 @@ import type { Actor, Work } from './actor.ts';
 import type { Direction } from './network.ts';
 import type { Item } from './item.ts';
 
-/** One piece of work in a mailbox; `tag` is '' for work of nobody in particular. */
+/** One piece of work in a disk's or lane's queue. `tag` names its owner, such as `region:3`, or is ''. */
 export interface MailboxEntry {
   readonly work: Work;
   readonly cost: number;
@@ -16,34 +16,34 @@ export interface MailboxEntry {
 }
 
 /**
- * A serial queue with one thing in service: a disk or a lane. Work whose tag stands still is set aside when its turn
- * comes, so that others pass; it comes back, before all that waits, when its tag goes on.
+ * A serial queue with one entry in service: a disk or a lane. Work whose tag is stalled is set aside when its turn comes, so that other
+ * work can pass. When the stall ends, it returns to the front of the queue.
  *
  *     push ──▶ waiting ──turn──▶ in service ──done──▶ handled
- *                 ▲   │ tag stands still │
+ *                 ▲   │ tag is stalled   │
  *                 │   └──────▶ aside ◀───┘
- *                 └─ tag goes on ┘
+ *                 └─ stall ends ─┘
  */
 export class Mailbox {
   private queue: readonly MailboxEntry[] = EMPTY;
   private head = 0;
   private aside: MailboxEntry[] = [];
-  /** True while a queue item of the world stands for the work at the head. */
+  /** True while the first entry is in service, with its completion in the world's queue. */
   busy = false;
   /** How many of the waiting entries share the fsync under way, or a delay that a slow lane has already taken. */
   batched = 0;
 
-  /** All that is not handled, set aside or not. */
+  /** The number of unfinished entries, including those set aside. */
   get depth(): number {
     return this.queue.length - this.head + this.aside.length;
   }
 
-  /** Set aside: its tag stands still. */
+  /** The number of entries that are set aside because their tag is stalled. */
   get asideDepth(): number {
     return this.aside.length;
   }
 
-  /** Of all entries in the queue. */
+  /** The sum of the costs of all entries in the queue, without those set aside. */
   get totalCost(): number {
     return this.queue.slice(this.head).reduce((sum, { cost }) => sum + cost, 0);
   }
@@ -56,12 +56,12 @@ export class Mailbox {
     return this.queue[this.head] ?? null;
   }
 
-  /** The head has to wait for its tag. */
+  /** Sets the first entry aside until its tag is no longer stalled. */
   setFirstAside(): void {
     this.aside = [...this.aside, this.take()];
   }
 
-  /** What is aside and may go on now stands first again, behind what is in service. */
+  /** Moves the set-aside entries whose tag is no longer stalled to the front of the queue, behind the entry in service. */
   recall(stalled: (tag: string) => boolean): void {
     if (this.aside.length === 0) return;
     const back = this.aside.filter((entry) => !stalled(entry.tag));
@@ -117,7 +117,7 @@ export interface ProcessSpec {
   readonly clockOffsetUs: number;
 }
 
-/** One thing that can crash: an actor, its disk, its lanes and its connections. */
+/** A simulated process, the unit that can crash: an actor, its disk, its lanes and its connections. */
 export class Process {
   readonly id: ProcessId;
   readonly kind: ProcessKind;
@@ -125,26 +125,32 @@ export class Process {
   readonly zone: ZoneId;
   readonly clockOffsetUs: number;
   actor: Actor;
-  /** While its disk lies: the actor as it was when that began, which is all that a crash leaves. */
+  /**
+   * While a `lying-disk` fault is active: a copy of the actor from when the fault began, which is all that survives a crash. Otherwise
+   * null.
+   */
   durable: Actor | null = null;
   health: ProcessHealth = 'up';
-  /** When it was last paused, or crashed. */
+  /** When the process was last paused or crashed. */
   stoppedAt: SimTime = 0;
-  /** Its machine is down too, so nothing resets its connections. */
+  /** True if the process's machine is down too, so that nothing resets its connections. */
   isPoweredOff = false;
-  /** Raised at every restart: what was meant for the former process is ignored. */
+  /** Incremented at every restart, so that timers and other local items of an earlier incarnation are ignored. */
   incarnation = 1;
-  /** It is gone for good, and this process listens at its address. */
+  /** The process that took over this one's address after it was removed. */
   successor: ProcessId | null = null;
   disk = new Mailbox();
   lanes = new Map<string, Mailbox>();
   streams = new Map<string, Rng>();
   out = new Map<ProcessId, Direction>();
-  /** Arrived while paused, or finished while the disk or lane was stalled; handled on release, in order. */
+  /**
+   * The items that arrived while the process was paused, or finished while its disk or lane was stalled. They are handled in order on
+   * release.
+   */
   held: Item[] = [];
   /** Duration of the newest fsync, µs; null before the first. */
   fsyncUs: number | null = null;
-  /** What it has sent to other zones, and they to it, in all its lives. */
+  /** The bytes that the process has sent to or received from other zones, across all restarts. */
   crossZoneBytes = 0;
 
   constructor(spec: ProcessSpec) {

@@ -32,7 +32,10 @@ export function prospectOf(
   return backlog.length < world.config.net.backlogMessages ? 'waits' : ['loss.backlog-full'];
 }
 
-/** An open connection needs only its own way. A handshake also needs the way back, and with gRPC a process that answers. */
+/**
+ * True if a message cannot pass now. An open connection needs only its own direction uncut. A handshake also needs the return path and,
+ * with gRPC, a receiver that is not paused.
+ */
 export function isBlocked(world: World, from: Process, to: Process, { state }: Direction): boolean {
   if (isCut(world, from, to)) return true;
   return state === 'closed' && (isCut(world, to, from) || (to.health === 'paused' && hasKeepalive(from, to)));
@@ -46,7 +49,7 @@ export function hasKeepalive(a: Process, b: Process): boolean {
   return serverKind(a.kind).noKeepalive !== true && serverKind(b.kind).noKeepalive !== true;
 }
 
-/** Nothing is in the way any more, but messages wait for the next try of the handshake. */
+/** True if the link is clear again, but messages still wait for the next handshake attempt. */
 export function isReconnecting(world: World, from: Process, to: Process, direction: Direction): boolean {
   const { state, backlog } = direction;
   return state === 'closed' && backlog.length > 0 && !isBlocked(world, from, to, direction);

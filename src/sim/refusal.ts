@@ -10,7 +10,7 @@ interface Write {
   readonly bytes: number;
 }
 
-/** The error with which a fault makes a server of this kind answer a write, traced; null where the write may go ahead. */
+/** Returns the error with which a fault makes this kind of server refuse a write, and traces it; null if the write may go ahead. */
 export function refuse<K extends ProcessKind>(
   kind: K,
   { changefeed, is, bytes }: Write,

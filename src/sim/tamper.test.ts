@@ -5,7 +5,7 @@ import type { World } from './world.ts';
 
 const MS = 1_000;
 
-/** Messages 1, 2 and 3 from a to b, and 4 from a to c, on their way; latency has no tail. */
+/** Returns a world without jitter, with messages 1, 2 and 3 in flight from a to b, and 4 from a to c. */
 function onTheirWay(): World {
   const world = toyWorld(3, 1, { jitterUs: 0 });
   world.runUntil(0, Infinity);

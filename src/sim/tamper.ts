@@ -3,16 +3,16 @@ import type { Delivery } from './item.ts';
 import type { World } from './world.ts';
 
 /**
- * What a hand does to one message on its way, named by its number in the queue. Connections stay what they are: ordered
- * and lossless until they break. Call inside `world.external`, and only for a message that is in flight.
+ * Lets a user drop, delay or duplicate one message in flight, named by its `seq`. Connections remain ordered and lossless until they break.
+ * Call these functions inside `world.external`, and only for a message that is in flight.
  */
 
-/** It does not arrive. `lost` breaks its connection, as loss on a TCP stream does; `discarded` costs nothing else. */
+/** Drops a message in flight. `lost` also breaks its connection, as loss on a TCP stream does; `discarded` has no other effect. */
 export function dropMessage(world: World, seq: number, fate: 'lost' | 'discarded'): void {
   world.changeFlights((flight) => (flight.seq === seq ? { ...flight, fate } : flight));
 }
 
-/** It arrives `byUs` later; what was sent behind it on its connection waits for it. */
+/** Delays a message in flight by `byUs`. Later messages on its connection wait for it. */
 export function delayMessage(world: World, seq: number, byUs: number): void {
   const { from, to, epoch, dueAt } = flightOf(world, seq);
   const late = Math.max(dueAt, world.now) + byUs;
@@ -25,7 +25,7 @@ export function delayMessage(world: World, seq: number, byUs: number): void {
   direction.lastDueAt = Math.max(direction.lastDueAt, late);
 }
 
-/** It arrives once more, `byUs` after the first time, whatever came in between. */
+/** Delivers a message a second time, `byUs` after the first, even if later messages arrive in between. */
 export function duplicateMessage(world: World, seq: number, byUs: number): void {
   const flight = flightOf(world, seq);
   world.sendCopy(flight, Math.max(flight.dueAt, world.now) + byUs);

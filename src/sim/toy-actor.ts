@@ -18,15 +18,15 @@ export function numbered(n: number, bytes = 100): Numbered {
 }
 
 /**
- * An actor that writes down what happens to it, with the moment, and answers a message `n` below `echoBelow`
- * with `n + 1000`. `chatter` makes it send to everybody on a random rhythm. Tests only.
+ * An actor that logs what happens to it, with the time, and answers a message `n` below `echoBelow` with `n + 1000`. It also sends to the
+ * peers in `chatter` at random intervals. Tests only.
  */
 export class ToyActor implements Actor {
   log: string[] = [];
-  /** What is on its disk: survives a crash. */
+  /** The numbers written to the toy actor's disk, which survive a crash. */
   durable: number[] = [];
   echoBelow = 0;
-  /** Peers it talks to by itself; empty: none. */
+  /** The peers to which the toy actor sends at random intervals. */
   chatter: readonly ProcessId[] = [];
   sent = 0;
 
@@ -86,7 +86,7 @@ export class ToyActor implements Actor {
     return copy;
   }
 
-  /** The log without moments. */
+  /** The log's lines without their times. */
   get happened(): string[] {
     return this.log.map((line) => line.slice(line.indexOf(' ') + 1));
   }
@@ -110,7 +110,7 @@ const NET: NetConfig = {
   backlogMessages: 100,
 };
 
-/** A world of toy actors `a`, `b`, `c` … in zones z1, z2, z3, round and round. Tests only. */
+/** A world of toy actors `a`, `b`, `c` …, assigned in turn to zones z1, z2 and z3. Tests only. */
 export function toyWorld(count: number, seed = 1, net: Partial<NetConfig> = {}): World {
   const config: WorldConfig = {
     seed,
@@ -138,7 +138,7 @@ export function toy(world: World, id: ProcessId): ToyActor {
   return actor;
 }
 
-/** From outside the world: one process sends another these numbers. Tests only. */
+/** Makes one process send these numbers to another, as an external action. Tests only. */
 export function sendNumbers(
   world: World,
   from: ProcessId,
@@ -150,7 +150,7 @@ export function sendNumbers(
   });
 }
 
-/** Tests only. */
+/** Runs the world up to time `until`. Tests only. */
 export function runTo(world: World, until: SimTime): void {
   world.runUntil(until, Infinity);
 }

@@ -7,7 +7,7 @@ export interface LinkTotals {
   messages: number;
 }
 
-/** Bytes and messages that have crossed since the start, by ordered AZ pair and by kind of message. */
+/** The bytes and messages sent over the network since the start, by ordered pair of zones and by kind of message. */
 export class Traffic {
   private readonly links = new Map<ZoneId, Map<ZoneId, LinkTotals>>();
   private readonly kinds = new Map<string, number>();
@@ -28,7 +28,7 @@ export class Traffic {
     this.kinds.set(kind, (this.kinds.get(kind) ?? 0) + bytes);
   }
 
-  /** In the order of first use. */
+  /** Returns the totals for each pair of zones, in order of first use. */
   byLink(): LinkTotals[] {
     const all: LinkTotals[] = [];
     for (const row of this.links.values()) for (const link of row.values()) all.push(link);

@@ -10,7 +10,7 @@ import type { Context, Message, Timer, Work } from './actor.ts';
 import type { Process } from './process.ts';
 import type { World } from './world.ts';
 
-/** The actor's access to the world; one object, pointed at the process whose turn it is. */
+/** The `Context` that actors get. There is one per world, pointed at the process that is currently running. */
 export class WorldContext implements Context {
   private readonly world: World;
   private process: Process | null = null;

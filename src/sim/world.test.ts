@@ -8,7 +8,7 @@ import type { World } from './world.ts';
 const MS = 1_000;
 const S = 1_000_000;
 
-/** Everybody talks to everybody, with faults along the way. */
+/** Returns a world of four toy actors that all send to each other at random. */
 function busyWorld(seed: number): World {
   const world = toyWorld(4, seed);
   const ids = ['a', 'b', 'c', 'd'];
@@ -240,7 +240,7 @@ describe('processes', () => {
     expect(toy(world, 'b').durable).toEqual([1]);
     expect(toy(world, 'b').happened).toEqual(['start with 1']);
     expect(world.process('b').incarnation).toBe(2);
-    // A mailbox that was busy when it died works again.
+    // A disk queue that was busy when its process died must work again after the restart.
     world.external(() => world.write(world.process('b'), numbered(5), 100));
     runTo(world, 200 * MS);
     expect(toy(world, 'b').durable).toEqual([1, 5]);

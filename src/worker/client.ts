@@ -10,40 +10,40 @@ import { FrameUnpacker } from './frame-unpacker.ts';
 import { watchLifeline } from './lifeline.ts';
 import type { Changed, EngineCalls, Loaded, Moved, Refused, TraceFormat } from './protocol.ts';
 
-/** What is said of a worker that could not say anything itself. */
+/** The error messages for a worker that failed without giving a reason itself. */
 export const NOT_STARTED = 'the worker could not be started';
 export const ENDED = 'the worker ended without a word';
 export const CLOSED = 'the engine is closed';
 
-/** The worker failed: a bug of ours. `message` is the first line of what it said. */
+/** The engine's worker has failed, which is a bug in Raftide. `message` is the first line of the worker's error. */
 export class EngineCrash extends Error {
   override readonly name = 'EngineCrash';
 }
 
 export interface EngineClient extends EngineCalls {
-  /** Starts a fresh worker and loads the document as it last stood; at time 0. */
+  /** Starts a new worker and reloads the scenario with its latest commands, at time 0. */
   restart(): Promise<Result<Loaded>>;
   /** Ends the worker; every call from then on fails. */
   close(): void;
-  /** It is busy while a call is under way. */
+  /** The worker's state: `busy` while a call is under way, and `failed` after a crash or `close`. */
   readonly status: 'idle' | 'busy' | 'failed';
 }
 
-/** The part of a `Worker` that is used. */
+/** The part of the `Worker` interface that the client uses. */
 export interface WorkerPort extends Endpoint {
   terminate(): void;
 }
 
 export interface ClientOptions {
-  /** Only `src/app` may start a worker, so it gives the way to. */
+  /** Starts a worker. It is passed in because only `src/app` may start one. */
   readonly startWorker: () => WorkerPort;
   /** Called once for each worker that failed. */
   readonly onCrash: (error: string) => void;
 }
 
 /**
- * The page's side of the worker. A call to a worker that failed does not hang: one that answers with a `Result` fails
- * with the reason, any other rejects with {@link EngineCrash}. The document survives, so that a link can still be made.
+ * Creates the page's client for the engine's worker. A call to a failed worker does not hang: it returns a failed `Result` if it has one,
+ * and otherwise rejects with {@link EngineCrash}. The client keeps the scenario, so that a link can still be made.
  */
 export function createEngineClient(options: ClientOptions): EngineClient {
   return new Client(options);
@@ -181,7 +181,7 @@ class Client implements EngineClient {
     return this.whole(await this.call(run));
   }
 
-  /** Every answer that carries a frame passes here, in the order in which the worker sent them. */
+  /** Unpacks the frame and timeline marks of a reply. Replies must pass here in the order in which the worker sent them. */
   private whole<T extends Moved<FramePacket, PackedMarks>>(moved: T) {
     return { ...moved, frame: this.frames.frame(moved.frame), marks: this.frames.marks(moved.marks) };
   }
@@ -216,7 +216,7 @@ class Client implements EngineClient {
     for (const reject of pending) reject(crash);
   }
 
-  /** An exception inside the worker is a crash of it too: its state cannot be trusted any more. */
+  /** Makes a call to the worker. An exception inside the worker counts as a crash, because its state can no longer be trusted. */
   private call<T>(run: () => Promise<T>): Promise<T> {
     if (this.crash !== null) return Promise.reject(this.crash);
     const { worker } = this;

@@ -4,10 +4,10 @@ import type { DrillWay, Prospect, Rehearsal } from '../model/drill.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 
-/** Then the run on the page gets its turn. */
+/** How long a drill computes before it yields to the page's run. */
 const SLICE_MS = 12;
 
-/** The drill of one document, computed between the frames of its run. */
+/** Computes a scenario's disaster drill in short time slices, between the frames of the page's run. */
 export class Drills {
   private readonly drill: Drill | null;
 

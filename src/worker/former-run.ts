@@ -3,7 +3,7 @@ import type { EngineCore } from '../engine/core.ts';
 import type { SimTime } from '../model/time.ts';
 import type { ScenarioDoc } from '../scenario/document/document.ts';
 
-/** The former run and the open one together, with their keyframes. This is well below what the open one may take alone. */
+/** The memory limit for the former run and the open one together, with their keyframes. It is well below the limit for the open run alone. */
 const BYTES_MAX = 400_000_000;
 
 /** Keeps the run that a switch of timers, clocks or rules has replaced, so that switching back is only a seek. */
@@ -12,13 +12,13 @@ export class FormerRun {
 
   constructor(private readonly bytesMax = BYTES_MAX) {}
 
-  /** The kept run if it is that of `scenario`, as if it had just been computed up to `at`, or as far as it had come. */
+  /** Returns the kept run if it is of `scenario`, as if it had just been computed up to `at`, or as far as it had come. Otherwise null. */
   take(scenario: ScenarioDoc, at: SimTime): EngineCore | null {
     const { kept } = this;
     if (kept === null || at === 0 || !samePlain(kept.savedDoc, scenario)) return null;
     this.kept = null;
     kept.seek(Math.min(at, kept.newest));
-    // Otherwise a click would count as one in the past, and discard the commands after it.
+    // Forget what was computed beyond the playhead. Otherwise a click would count as being in the past, and discard the commands after it.
     kept.cut();
     return kept;
   }

@@ -6,15 +6,15 @@ import type { FrameHead, FramePacket, PeersPacket, RowsPacket } from './frame-pa
 import { PEER_COLUMNS, samePeer, writePeer } from './peer-columns.ts';
 
 /**
- * The worker's end of the way that frames take: it keeps the frame that it sent last and sends what became of it. A row
- * is sent when something in it changed; one that only moved within its table is named by its former place.
+ * Delta-encodes frames in the worker, each against the previous one. A row is sent only if it has changed; one that only moved within its
+ * table is sent as its former index.
  */
 export class FramePacker {
   private id = 0;
   private before: Frame | null = null;
   private marksBefore: readonly MarkRow[] = [];
 
-  /** The next packet; packets must be unpacked in this order. */
+  /** Encodes the next frame as a packet. Packets must be unpacked in the same order. */
   frame(frame: Frame): FramePacket {
     const { before } = this;
     const base = this.id++;
@@ -32,7 +32,7 @@ export class FramePacker {
     };
   }
 
-  /** The marks of the timeline, null when they are those that were sent last. */
+  /** Returns the timeline's marks to send, or null if they are the same as last time. */
   marks(marks: readonly MarkRow[]): readonly MarkRow[] | null {
     if (marks === this.marksBefore) return null;
     this.marksBefore = marks;
@@ -84,7 +84,7 @@ function freshOf<R>(from: Int32Array | null, rows: readonly R[]): readonly R[] {
   return from === null ? [] : rows.filter((_, index) => from[index] === -1);
 }
 
-/** Where each row stood before, −1 for a new or changed one; null when the table is as it was. */
+/** Returns each row's index in the previous table, or −1 for a new or changed row; null if the table is unchanged. */
 function placesOf<R>(
   before: readonly R[],
   rows: readonly R[],
@@ -99,7 +99,7 @@ function placesOf<R>(
     let place = index;
     const former = before[index];
     if (former === undefined || keyOf(former) !== key) {
-      // Rows came or went before this one: from here on places are looked up.
+      // Rows were added or removed before this one, so look up its former index by key.
       places ??= new Map(before.map((other, at) => [keyOf(other), at]));
       place = places.get(key) ?? -1;
     }

@@ -18,7 +18,7 @@ function engineOf(id: string): Engine {
   return built.value;
 }
 
-/** Both ends with a port between them. */
+/** A frame packer and an unpacker, with a structured clone between them in place of the port. */
 class Way {
   private readonly packer = new FramePacker();
   private readonly unpacker = new FrameUnpacker();

@@ -3,25 +3,25 @@ import type { MarkRow } from '../model/series.ts';
 import type { EngineCalls } from './protocol.ts';
 
 /**
- * A frame as it crosses the port: what became of the one before it. Tables whose rows are all as they were are null, and
- * rows that are as they were keep their identity on the page: whoever draws compares rows by identity.
+ * A frame as it is sent from the worker: a delta against the previous frame. Unchanged tables are null, and unchanged rows keep their
+ * identity on the page, because the drawing code compares rows by identity.
  *
  *     worker   FramePacker ──packet 8 (base 7)──▶ FrameUnpacker   page
  *              keeps frame 8                      has frame 7, makes 8
  */
 export interface FramePacket {
-  /** Number of this frame, counted from 1, and of the one that it was made from; 0 stands for none. */
+  /** The frame's number, counted from 1. `base` is the number of the frame that it is a delta against, or 0 for none. */
   readonly id: number;
   readonly base: number;
   readonly head: FrameHead;
-  /** In the order of {@link TABLE_NAMES}. */
+  /** The changes of each table, in the order of {@link TABLE_NAMES}; null for an unchanged table. */
   readonly tables: readonly (RowsPacket<unknown> | null)[];
   readonly peers: PeersPacket | null;
-  /** In the order of {@link SINGLE_NAMES}; 'same': what it was. */
+  /** The value of each field in {@link SINGLE_NAMES}, in that order, or 'same' if it is unchanged. */
   readonly singles: readonly unknown[];
 }
 
-/** What is sent with every frame. */
+/** The fields of a frame that are sent in every packet. */
 export type FrameHead = Pick<
   Frame,
   'at' | 'validUntil' | 'traceLength' | 'fingerprint' | 'run' | 'flightsTotal'
@@ -34,11 +34,11 @@ const byProcess = ({ process }: { readonly process: Key }): Key => process;
 
 type RowsOf<N extends keyof Frame> = Frame[N] extends readonly (infer R)[] ? R : never;
 
-/** Fields of a frame that pass the port in a way of their own. */
+/** The fields of a frame that are not encoded as ordinary tables. */
 type Special = keyof FrameHead | 'peers' | SingleName;
 export type TableName = Exclude<keyof Frame, Special>;
 
-/** Each table of a frame, and what tells its rows apart. A table that is missing here does not compile. */
+/** Each table of a frame, with the function that gives a row's key. Leaving out a table is a type error. */
 export const TABLES: { readonly [N in TableName]: (row: RowsOf<N>) => Key } = {
   azs: byId,
   processes: byId,
@@ -64,7 +64,7 @@ export const TABLES: { readonly [N in TableName]: (row: RowsOf<N>) => Key } = {
 
 export const TABLE_NAMES = Object.keys(TABLES) as readonly TableName[];
 
-/** Small things that are sent whole when something in them changed. */
+/** The small fields of a frame, which are sent whole when anything in them has changed. */
 export const SINGLE_NAMES = [
   'outcome',
   'pdCause',
@@ -82,21 +82,21 @@ export const SINGLE_NAMES = [
 export type SingleName = (typeof SINGLE_NAMES)[number];
 
 export interface RowsPacket<R> {
-  /** For each row its place in the former table, −1 for the next one of `fresh`. */
+  /** For each row, its index in the previous table, or −1 to take the next row of `fresh`. */
   readonly from: Int32Array;
   readonly fresh: readonly R[];
 }
 
-/** The table that is the largest by far: changed rows as numbers, `PEER_COLUMNS` each. */
+/** The delta of the peers table, which is by far the largest. Each changed row is encoded as `PEER_COLUMNS` numbers. */
 export interface PeersPacket {
   readonly from: Int32Array;
   readonly fresh: Float64Array;
-  /** Of the few changed rows that have one, by their place among the changed. */
+  /** The optional fields of the changed rows that have any, keyed by the row's index among the changed rows. */
   readonly extras: ReadonlyMap<number, Pick<PeerRow, 'own' | 'isApplyLate' | 'maxTs' | 'maxTsFrom'>>;
 }
 
-/** Null: those that were sent last. */
+/** The timeline's marks as the worker sends them; null if they are the same as last time. */
 export type PackedMarks = readonly MarkRow[] | null;
 
-/** The calls as they pass the port. */
+/** The engine's calls as the worker exposes them, with frames and marks delta-encoded. */
 export type PackedCalls = EngineCalls<FramePacket, PackedMarks>;

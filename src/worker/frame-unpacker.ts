@@ -5,13 +5,13 @@ import { SINGLE_NAMES, TABLE_NAMES } from './frame-packet.ts';
 import type { FramePacket, PeersPacket, RowsPacket } from './frame-packet.ts';
 import { PEER_COLUMNS, readPeer } from './peer-columns.ts';
 
-/** The page's end of the way that frames take: makes each from the one that it has. */
+/** Rebuilds frames on the page, each from the previous frame and the worker's packet. */
 export class FrameUnpacker {
   private id = 0;
   private before: Frame | null = null;
   private marksBefore: readonly MarkRow[] = [];
 
-  /** Throws `AssertionError` when `packet` was not made from the frame that the page has: packets may not be lost. */
+  /** Decodes the next frame. Throws `AssertionError` if `packet` is not based on the page's previous frame: no packet may be lost. */
   frame(packet: FramePacket): Frame {
     const { before } = this;
     assert(packet.base === this.id, `frame ${packet.id} follows ${packet.base}, the page has ${this.id}`);
@@ -24,7 +24,7 @@ export class FrameUnpacker {
       const single = packet.singles[at];
       return [name, single === 'same' ? (before?.[name] ?? null) : single] as const;
     });
-    // The packer went through the same names: all fields of a frame are there.
+    // The cast is safe: the packer used the same lists of names, so every field of a frame is present.
     this.before = {
       ...packet.head,
       peers: peersOf(before?.peers, packet.peers),

@@ -41,28 +41,28 @@ import type { Fork, RuleVerdict } from '../model/fork.ts';
 import type { WriteReplay } from '../engine/waterfall/replay.ts';
 import type { Waterfall, WriteId } from '../model/waterfall.ts';
 
-/** Items between two looks at the clock: well below a millisecond of work. */
+/** The number of queue items handled between two checks of the time budget: well below a millisecond of work. */
 const SLICE_ITEMS = 64;
-/** People mostly look around where they land, so keyframes are sparse only while the target is further away than this. */
+/** Keyframes are sparse only while a seek's target is further away than this, because people mostly look around where they land. */
 const NEAR_US = 5_000_000;
 
-/** Loaded on first use: a story plays without inspections, reports or English. */
+/** Loads `readings.ts` on first use, since a story plays without inspections, reports or English text. */
 const readings = () => import('../engine/readings.ts');
 const flows = () => import('../engine/flow/index.ts');
 
-/** How frames and marks leave the host. */
+/** Encodes the frames and timeline marks that the host returns. */
 export interface Carrier<F, M> {
   frame(frame: Frame): F;
   marks(marks: readonly MarkRow[]): M;
 }
 
-/** `state` is the share that is done, and then the result. */
+/** An incremental search. `state` is the fraction done while it runs, and then its result. */
 interface Search<Found> {
   readonly work: Work<Found>;
   state: Found | number;
 }
 
-/** The work that continues from call to call. Each piece holds copies of a run. */
+/** Creates the empty caches for computations that continue from call to call. Each computation holds copies of a run. */
 function noWork() {
   return {
     drills: new Latest<Drills>(),
@@ -84,7 +84,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   private former = new FormerRun();
   private prepared: { readonly key: unknown; readonly built: Result<EngineCore> } | null = null;
   private work = noWork();
-  /** The fingerprints that came with a link, to which this run is compared. */
+  /** The fingerprints that came with a link, against which the loaded run is compared. */
   private compared: RunPrint | null = null;
 
   constructor(private readonly carrier: Carrier<F, M>) {}
@@ -294,7 +294,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
       readings(),
       import('./log-lines.ts'),
     ]);
-    // A line is found by the ids of its processes, and by the page's spelling of names and timestamps.
+    // A search matches a line by its process ids, and also by the page's spelling of names and timestamps.
     const inBothNames = (event: TraceEvent) =>
       `${describe(event)}\n${withShortTs(withStageNames(describe(event)))}`;
     const search = (wanted: TraceFilter) => this.engine.search(wanted, inBothNames);
@@ -339,7 +339,7 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
     return must(this.loaded, 'loaded scenario');
   }
 
-  /** The prepared run if it is this one, else a new one in its place. */
+  /** Returns the prepared run if it has these arguments. Otherwise builds a new run, which replaces the prepared one. */
   private build(scenario: ScenarioDoc, keptKinds: readonly TraceKind[], at: SimTime): Result<EngineCore> {
     const key = [scenario, keptKinds, at];
     if (this.prepared === null || !samePlain(this.prepared.key, key))
@@ -380,11 +380,11 @@ export class EngineHost<F, M> implements EngineCalls<F, M> {
   }
 }
 
-/** The log never shows what a sink wrote, and a file of megabytes would be copied each time that the page asks. */
+/** Strips what a sink wrote from a trace record. The log never shows it, and a file of megabytes would be copied on every request. */
 function withoutBytes(record: TraceRecord, keepsCells: boolean): TraceRecord {
   const { event } = record;
   if (event.kind === 'queue.appended' && keepsCells) {
-    // In Canal-JSON the cells come last.
+    // Keep only the row's cells, which in Canal-JSON come last.
     const messageValues = event.messageValues.map((value) =>
       value.slice(Math.max(0, value.indexOf('"old":'))),
     );
@@ -402,7 +402,7 @@ function advanceWithin(budgetMs: number, engine: EngineCore, until: SimTime): vo
     engine.advance(until, SLICE_ITEMS, until - engine.at > NEAR_US);
     if (performance.now() >= endMs) break;
   }
-  // Items that are due at exactly this time belong to the frame.
+  // Also handle the items that are due at exactly `until`, since they belong to this frame.
   if (engine.at === until) engine.advance(until);
 }
 
@@ -415,7 +415,7 @@ function goOn<Found>(search: Search<Found>, budgetMs: number): Found | number {
   return search.state;
 }
 
-/** Repeats `step` until it returns true, or the budget is spent; says which. */
+/** Repeats `step` until it returns true, or the time budget is spent. Returns false in the latter case. */
 function within(budgetMs: number, step: () => boolean): boolean {
   const endMs = performance.now() + budgetMs;
   while (!step()) if (performance.now() >= endMs) return false;

@@ -1,4 +1,7 @@
-/** Keeps one piece of work between calls, for as long as the same question is asked of the same subject: a document, or its commands. */
+/**
+ * Caches one computation between calls, for as long as its arguments are equal and its subject (a scenario, or its commands) is the same
+ * object.
+ */
 export class Latest<T> {
   private kept: {
     readonly subject: object | null;

@@ -2,7 +2,7 @@ import { assert, must } from '../base/assert.ts';
 import { samePlain } from '../base/same.ts';
 import type { PeerRow } from '../model/frame.ts';
 
-/** Numbers as they are, in this order. */
+/** The numeric fields of a peer row, in column order. */
 const NUMBERS = [
   'region',
   'store',
@@ -19,7 +19,7 @@ const NUMBERS = [
   'votesNeeded',
   'leaseUntil',
 ] as const satisfies readonly (keyof PeerRow)[];
-/** Words as their place in these lists, behind the numbers. */
+/** A peer's role, membership and note are encoded as indexes into these lists, in the columns after the numeric fields. */
 const ROLES: readonly PeerRow['role'][] = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const MEMBERS: readonly PeerRow['member'][] = ['voter', 'learner', 'incoming', 'demoting'];
 const NOTES: readonly PeerRow['note'][] = [
@@ -37,10 +37,10 @@ const MEMBER = ROLE + 1;
 const NOTE = ROLE + 2;
 const LEARNER = ROLE + 3;
 
-/** Numbers that stand for one replica. */
+/** How many numbers encode one peer row. */
 export const PEER_COLUMNS = ROLE + 4;
 
-/** Writes the row into `columns` from `at` on. */
+/** Encodes a peer row into `columns`, starting at index `at`. */
 export function writePeer(row: PeerRow, columns: Float64Array, at: number): void {
   NUMBERS.forEach((name, index) => {
     columns[at + index] = row[name];

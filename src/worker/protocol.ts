@@ -43,14 +43,15 @@ import type { LagId, LagWaterfall, Waterfall, WriteId } from '../model/waterfall
 export type { TraceFilter, TraceWindow, WrittenFile };
 
 /**
- * The calls between the page and the engine. The UI pulls: one `advance` in flight per animation frame, no
- * callbacks across the worker. Everything is plain data. `F` and `M` are how frames and marks are carried: whole on the page,
- * as differences through the port (`frame-packet.ts`).
+ * The calls from the page to the engine. The page pulls: one `advance` in flight per animation frame, and no callbacks across the worker.
+ * Everything is plain data. `F` and `M` are the types of frames and marks: whole on the page, and deltas through the port
+ * (`frame-packet.ts`).
  */
 export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   /**
-   * Builds the cluster and stands at time 0. `print`: of the run that the sender of a link saw; this one is compared with it.
-   * `keptKinds`: see `EngineOptions`. If this run was prepared, or the last load replaced it, it may stand at `wantedAt` or before it.
+   * Builds a scenario's cluster, at time 0. `print` holds the fingerprints of the run that a link's sender saw, to compare with. For
+   * `keptKinds`, see `EngineOptions`. If this run was prepared, or the last load replaced it, it may already be at any time up to
+   * `wantedAt`.
    */
   load(
     scenario: ScenarioDoc,
@@ -58,66 +59,72 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
     keptKinds?: readonly TraceKind[],
     wantedAt?: SimTime,
   ): Promise<Result<Loaded<F>>>;
-  /** Computes a portion of a run that may be loaded next with the same arguments; true once it is at `at`. Any other load drops it. */
+  /**
+   * Computes a run for about `budgetMs`, ahead of a `load` with the same arguments. Returns true once the run has reached `at`. Any other
+   * load discards it.
+   */
   prepare(
     scenario: ScenarioDoc,
     keptKinds: readonly TraceKind[],
     at: SimTime,
     budgetMs: number,
   ): Promise<boolean>;
-  /** Frees every run, and all that was computed from one. */
+  /** Frees every run in the worker, and everything computed from them. */
   unload(): Promise<void>;
   /**
-   * Runs until simulated time `until` or until about `budgetMs` of the worker's time is spent. `seekable` past
-   * stays: when the cursor is behind the newest computed moment, this replays and compares.
+   * Runs until simulated time `until`, or until about `budgetMs` of the worker's time is spent. Behind the newest computed moment, this
+   * replays the run and compares it with the first pass.
    */
   advance(until: SimTime, budgetMs: number): Promise<Moved<F, M>>;
   /**
-   * Moves the cursor anywhere in [0, newest]. Beyond the newest moment it computes for about `budgetMs`; it got there
-   * when the frame stands at `at` or the run has ended, else go on with `advance`.
+   * Moves the cursor to `at`. Beyond the newest computed moment, it computes for about `budgetMs`. The seek is complete when the frame is
+   * at `at` or the run has ended; otherwise continue with `advance`.
    */
   seek(at: SimTime, budgetMs: number): Promise<Moved<F, M>>;
   /** Steps exactly one queue item, one message delivery, or one raft tick. */
   step(what: 'event' | 'message' | 'tick'): Promise<Moved<F, M>>;
   /**
-   * Runs until `condition` becomes true (`met` says by what), to `until` or the end of the run, or until about `budgetMs` of the
-   * worker's time is spent: then ask again.
+   * Runs until `condition` becomes true (`met` names the event), or to `until` or the end of the run. Returns early after about `budgetMs`
+   * of the worker's time; call it again then.
    */
   runUntil(condition: RunCondition, budgetMs: number, until?: SimTime): Promise<Met<F, M>>;
   /**
-   * Carries out an action at the cursor. In the past this discards what came after (it is a new future); whoever wants
-   * to go back to the former one keeps its commands and hands them to `rewrite`.
-   * Impossible: a failure with the reason, and nothing happens. With `click`, it is a visitor's.
+   * Carries out an action at the cursor. If the cursor is in the past, the run's later part is discarded; to return to it, keep its
+   * commands and pass them to `rewrite`. An impossible action fails with the reason and changes nothing. `click` marks the action as a
+   * visitor's click.
    */
   act(action: Action, click?: ClickMode): Promise<Result<Changed<F, M>, Refused>>;
   /**
-   * Another list of commands for the same run: what was computed stays up to the first difference. The cursor stays, or
-   * stands before that difference when it was behind it. Fails when a command is outside of the run.
+   * Replaces the run's commands, and keeps what was computed before the first difference. A cursor past that difference moves back to just
+   * before it. Fails if a command is outside the run.
    */
   rewrite(commands: readonly ScenarioCommand[]): Promise<Result<Changed<F, M>, Refused>>;
-  /** Changes the run's words. If a caption now waits for a new event, the run starts again from time 0. */
+  /** Changes the run's title and captions. If a caption now waits for a new kind of event, the run starts again from time 0. */
   retell(scenario: ScenarioDoc, keptKinds: readonly TraceKind[]): Promise<void>;
-  /** Why each action would be refused at the cursor; null where it would not. */
+  /** For each action, why it would be refused at the cursor, or null if it is possible. */
   impossible(actions: readonly Action[]): Promise<readonly (RefusalStatement | null)[]>;
   inspect(ref: EntityRef): Promise<Inspection | null>;
   trace(filter: TraceFilter): Promise<TraceWindow>;
-  /** The transactions that the stage tells of, up to a moment. `followed` is a name or a start ts. */
+  /** Returns the transactions that the stage shows, up to time `now`. `followed` names the one to follow, by its name or start ts. */
   transactions(now: SimTime, followed: string | null): Promise<readonly TxnLife[]>;
-  /** The lines of the page's log: all of them, or folded to what matters. */
+  /** Returns the lines of the page's log: all of them or, if `isFolded`, the notable ones with repeats merged. */
   log(filter: TraceFilter, isFolded: boolean): Promise<LogWindow>;
-  /** Series between two moments with at most `points` buckets. */
+  /** Returns the charts' time series between two moments, in at most `points` buckets. */
   series(from: SimTime, to: SimTime, points: number): Promise<SeriesWindow>;
-  /** What was measured between two moments, in a few figures. */
+  /** Returns a few summary metrics for the time between two moments. */
   summary(from: SimTime, to: SimTime): Promise<Summary>;
-  /** The figures of a range, up to the cursor. */
+  /** Returns the metrics of a time range, up to the cursor. */
   measureRange(range: TimeRange): Promise<RangeFigures>;
-  /** Writes and checkpoints between two moments, with figures that count from `shownFrom`. */
+  /** Returns the writes and checkpoints between two moments, with metrics that count from `shownFrom`. */
   journal(from: SimTime, to: SimTime, shownFrom?: SimTime): Promise<JournalWindow>;
-  /** Raft messages that ended their way after `after`. A large run gives a sample that has all of `favourite`. */
+  /**
+   * Returns the Raft messages whose flight ended after `after`. A large run gives a sample, which has all messages of the Region
+   * `favourite`.
+   */
   delivered(after: SimTime, favourite: RegionId): Promise<readonly RaftMessageRow[]>;
   /**
-   * Runs the experiment towards `until` for about `budgetMs`, and gives its figures at `now`. Asking again with the same `spec` goes on
-   * from there. After its close it is followed for `followsUs` more. Null if the run has no such commands any more.
+   * Runs an experiment towards `until` for about `budgetMs`, and returns its metrics at `now`. Calling again with the same `spec` continues
+   * it. After the experiment closes, its run is followed for `followsUs` more. Null if the run no longer has the commands in `spec`.
    */
   experiment(
     spec: ExperimentSpec,
@@ -128,70 +135,82 @@ export interface EngineCalls<F = Frame, M = readonly MarkRow[]> {
   ): Promise<ExperimentState | null>;
   /** Follows the first put to a Region from a moment on, for about `budgetMs`. Ask again while the answer is `pending`. */
   followWrite(from: SimTime, region: RegionId, budgetMs: number): Promise<FollowedWrite | null | 'pending'>;
-  /** Follows the write of a command towards `until`, for about `budgetMs`. Asking again goes on from there. */
+  /** Follows the write that a command made, towards `until`, for about `budgetMs`. Calling again continues from there. */
   followCommand(write: OwnWrite['write'], until: SimTime, budgetMs: number): Promise<OwnWrite>;
-  /** Replays a write up to the newest moment, for about `budgetMs`. Null if the run has had no such write. */
+  /** Replays a write to compute its latency waterfall, for about `budgetMs`. Null if the run has had no such write. */
   waterfall(write: WriteId, budgetMs: number): Promise<Waterfall | null | 'pending'>;
   slowestWrite(from: SimTime, to: SimTime): Promise<WriteId | null>;
-  /** Of the changefeed or view `only`, or else of any. */
+  /** Identifies the worst lag between two moments: of the changefeed or view `only`, or of any if that is null. */
   worstLag(from: SimTime, to: SimTime, only: string | null): Promise<LagId | null>;
-  /** Null if the run has not had that lag. */
+  /** Returns the waterfall that breaks one lag down into stages; null if the run has not had that lag. */
   lagWaterfall(lag: LagId): Promise<LagWaterfall | null>;
-  /** Looks for the captions up to `until`, for about `budgetMs`. Asking again goes on from there. */
+  /** Finds the times of the story's captions up to `until`, for about `budgetMs`. Calling again continues from there. */
   findCaptions(until: SimTime, budgetMs: number): Promise<CaptionTimes>;
-  /** Of the span that has a user key, at the cursor. */
+  /** Returns the sorter's state at the cursor, for the changefeed's span that contains the user key `key`. */
   sorter(changefeed: ChangefeedId, key: string): Promise<SorterView>;
-  /** Of a message that is in flight, or among those that `delivered` gives; otherwise null. */
+  /** Returns the contents of a Raft message that is in flight or among those that `delivered` returns; otherwise null. */
   raftMessage(name: MessageName): Promise<RaftMessageContent | null>;
-  /** What differs between two runs beyond chance, whatever is loaded. It works for about `budgetMs`: ask again while the answer is `pending`. */
+  /**
+   * Returns what differs between two runs beyond chance, independently of the loaded run. Works for about `budgetMs`; call again while it
+   * returns `pending`.
+   */
   compare(a: ComparedRun, b: ComparedRun, budgetMs: number): Promise<Result<readonly Effect[]> | 'pending'>;
-  /** Why a run fails without a rule, whatever is loaded. It works for about `budgetMs`: ask again while the answer is the share that is done. */
+  /**
+   * Finds why a run fails without a rule, independently of the loaded run. Works for about `budgetMs`; call again while it returns a
+   * number, the fraction done.
+   */
   findFork(failure: Failure, budgetMs: number): Promise<Fork | number>;
-  /** Which missing rule breaks a run; or with a rule `given`, what breaks in spite of it. Likewise. */
+  /**
+   * Finds which missing rule breaks a run or, with a rule `given`, what breaks in spite of that rule. Call again while it returns a number,
+   * the fraction done.
+   */
   findRule(scenario: ScenarioDoc, given: string | null, budgetMs: number): Promise<RuleVerdict | number>;
-  /** Key space × time between two moments, in at most so many cells. */
+  /** Returns the heat map of key space × time between two moments, in at most `columnsMax` × `bandsMax` cells. */
   heat(from: SimTime, to: SimTime, columnsMax: number, bandsMax: number): Promise<HeatWindow>;
   /**
-   * A piece of the run as a space-time diagram; not beyond what has been computed. A batch of Raft messages that has one for `region` is
-   * shown as that message.
+   * Returns a time range of the run as a space-time diagram, up to what has been computed. A batch of Raft messages that contains one for
+   * `region` is shown as that message.
    */
   spaceTime(from: SimTime, to: SimTime, region?: RegionId): Promise<SpaceTime>;
-  /** The messages of one command. Ask again while the answer is `pending`. Null if too much happened to choose from. */
+  /** Returns the messages that one command caused. Call again while it returns `pending`. Null if there were too many events to record. */
   flow(spec: FlowSpec, budgetMs: number): Promise<Flow | null | 'pending'>;
-  /** The run up to its newest moment as the text of a file that another tool opens. */
+  /** Exports the run's trace up to its newest moment, as the text of a file for another tool. */
   exportTrace(format: TraceFormat): Promise<Result<string>>;
-  /** One run of a hunt, from start to end. It does not touch the loaded run. */
+  /** Plays one run of a hunt from start to end, without touching the loaded run. */
   huntJob(job: HuntJob): Promise<HuntAnswer>;
-  /** One run of a layout, likewise. */
+  /** Plays one run of a layout comparison, without touching the loaded run. */
   layoutJob(job: LayoutJob): Promise<LayoutAnswer>;
-  /** One run of a trade-off. */
+  /** Plays the run for one point of a trade-off, without touching the loaded run. */
   pointJob(scenario: ScenarioDoc): Promise<PointAnswer>;
   /** What changefeeds have written to queues, object stores and databases up to the cursor, as files. */
   written(): Promise<readonly WrittenFile[]>;
-  /** What an SQL database has executed since; null where there is none at the cursor. */
+  /** Returns the transactions that a simulated SQL database has committed after `since`; null if it does not exist at the cursor. */
   committed(process: ProcessId, since: Followed): Promise<Committed | null>;
-  /** What a disaster would cost at each moment of the run without its own. Null: the run was changed meanwhile. */
+  /**
+   * Returns what a disaster would cost at each moment of the run, played without the scenario's own disaster. Null if the run was changed
+   * meanwhile.
+   */
   prospects(): Promise<readonly Prospect[] | null>;
-  /** One way of recovery after a disaster at that moment, on a copy of the run. */
+  /** Rehearses one recovery method after a disaster at `at`, on a copy of the run. */
   rehearse(at: SimTime, way: DrillWay): Promise<Rehearsal | null>;
   report(): Promise<Report>;
-  /** The document as it now stands, with every command carried out: what a link must carry. */
+  /** Returns the current scenario document, with every command that was carried out. This is what a link must carry. */
   document(): Promise<ScenarioDoc>;
-  /** What a link says of the run up to `until`. */
+  /** Returns the run's fingerprints up to `until`, as a link carries them. */
   print(until: SimTime): Promise<RunPrint>;
 }
 
-/** Why the engine would not; a text when it could not be asked. */
+/** Why an action or edit failed: the engine's refusal, or a plain text if the engine could not be asked. */
 export type Refused = RefusalStatement | string;
 
-/** Perfetto and Chrome's trace viewer; ShiViz; one JSON record a line. */
+/** The formats of a trace export: for Perfetto and Chrome's trace viewer, for ShiViz, or one JSON record a line. */
 export type TraceFormat = 'perfetto' | 'shiviz' | 'jsonl';
 
 export interface Loaded<F = Frame> {
   readonly title: string;
   readonly untilUs: SimTime;
   readonly frame: F;
-  /** In order. */
+  /** The run's commands, in order of time. */
   readonly commands: readonly ScenarioCommand[];
 }
 
@@ -201,26 +220,26 @@ export interface Moved<F = Frame, M = readonly MarkRow[]> {
   readonly newest: SimTime;
   /** Moment of the newest keyframe at or before the cursor. */
   readonly keyframeAt: SimTime;
-  /** Commands, faults, violations, captions so far, for the timeline. */
+  /** The timeline's marks so far: commands, faults, violations and captions. */
   readonly marks: M;
   /** The action that the newest caption suggests; '' if there is none. */
   readonly tryNext: string;
-  /** From here on the run is another one than the sender of its link saw; null: not that we know. */
+  /** The moment from which the run differs from the one that its link's sender saw; null if no difference is known. */
   readonly differsFrom: SimTime | null;
 }
 
-/** After the commands have changed. */
+/** The engine's reply to a call that has changed the run's commands. */
 export interface Changed<F = Frame, M = readonly MarkRow[]> extends Moved<F, M> {
   readonly untilUs: SimTime;
   readonly commands: readonly ScenarioCommand[];
 }
 
 export interface Met<F = Frame, M = readonly MarkRow[]> extends Moved<F, M> {
-  /** What made the condition true, in words; null while it is not. */
+  /** A description of the event that made the condition true; null while it is not met. */
   readonly met: string | null;
 }
 
-/** An engine on loan, for another run than the open one. */
+/** An engine borrowed from `Spares`, to compute a run other than the open one. */
 export type SpareEngine = Pick<
   EngineCalls,
   | 'prepare'

@@ -2,16 +2,16 @@ import { fail } from '../base/result.ts';
 import { CLOSED, EngineCrash, type EngineClient } from './client.ts';
 import type { SpareEngine } from './protocol.ts';
 
-/** Enough for the two runs of a broken rule. */
+/** The most idle workers that are kept: enough for the two runs, with and without the rule, that show a broken rule. */
 const RESTING_MAX = 2;
 
-/** Lends engines for other runs than the open one. A returned worker is kept, because a new one must compile the engine again. */
+/** A pool that lends engines for runs other than the open one. A returned worker is kept, because a new one must compile the engine again. */
 export class Spares {
   private resting: EngineClient[] = [];
 
   constructor(private readonly start: () => EngineClient) {}
 
-  /** The loan ends with `close`, or when `owner` is aborted. Later calls fail, so they cannot reach the next borrower's run. */
+  /** Lends an engine until `close` is called or `owner` is aborted. Later calls fail, so they cannot reach the next borrower's run. */
   readonly lend = (owner: AbortSignal): SpareEngine => {
     let engine = owner.aborted ? null : this.take();
     const close = () => {
@@ -42,12 +42,12 @@ export class Spares {
   };
 
   private take(): EngineClient {
-    // The browser may have ended a worker while it rested.
+    // The browser may have ended a worker while it was idle.
     this.resting = this.resting.filter(({ status }) => status !== 'failed');
     return this.resting.pop() ?? this.start();
   }
 
-  /** A busy worker is ended, since its call may take minutes. */
+  /** Returns an engine to the pool. A busy worker is terminated instead, since its call may take minutes. */
   private takeBack(engine: EngineClient): void {
     if (engine.status !== 'idle' || this.resting.length === RESTING_MAX) return engine.close();
     engine.unload().catch(() => engine.close());

@@ -20,7 +20,7 @@ function story(): ScenarioDoc {
   return scenario;
 }
 
-/** A worker's two ends on one thread: what passes is structured-cloned as between real threads. */
+/** A fake worker on the same thread. Messages are structured-cloned, as between real threads. */
 class LocalWorker extends EventTarget implements WorkerPort {
   readonly channel = new MessageChannel();
   terminated = false;

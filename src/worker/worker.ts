@@ -3,7 +3,7 @@ import { FramePacker } from './frame-packer.ts';
 import { EngineHost } from './host.ts';
 import { holdLifeline } from './lifeline.ts';
 
-/** The worker: the engine behind a message port, and nothing else. */
+/** The worker's entry point: it exposes the engine on its message port, and does nothing else. */
 expose(new EngineHost(new FramePacker()));
-// A worker's messages go to its page alone.
+// `postMessage` needs no target origin here, because a worker's messages go only to its page.
 holdLifeline(postMessage.bind(self));

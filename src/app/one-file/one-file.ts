@@ -1,11 +1,11 @@
 import loader from './loader.js?raw';
 
-/** What was built, as `scripts/offline.mjs` lists it. */
+/** The list of the build's files, written by `scripts/offline.mjs`. */
 const LIST = 'files.json';
 
 /**
- * The page with everything that it needs and the run of a link, as one document that opens without a server. SQLite stays out:
- * it is as large as all the rest. `folder` has the built files.
+ * Bundles the page, its assets and a link's run into one HTML file that opens without a server. SQLite is left out, because it is as large
+ * as all the rest. `folder` is the URL of the built files.
  */
 export async function oneFile(link: string, title: string, folder: string): Promise<Blob> {
   const names = (await (await get(folder + LIST)).json()) as readonly string[];
@@ -19,10 +19,10 @@ export async function oneFile(link: string, title: string, folder: string): Prom
   const html = await (await get(`${folder}index.html`)).text();
   const entry = /src="\.\/assets\/([\w.-]+\.js)"/.exec(html)?.[1] ?? '';
   const worker = /["'`](worker-[\w-]+\.js)["'`]/.exec(texts.get(entry) ?? '')?.[1] ?? '';
-  // See `scripts/classic-worker.mjs`.
+  // The worker as a classic script, built by `scripts/classic-worker.mjs`.
   const classic = `classic-${worker}`;
   const engine = modulesOf(worker, texts);
-  // The bundler's own helpers are in a module that both use.
+  // The bundler's helpers are in a module that both the page and the worker import.
   const isShared = (name: string) => texts.get(entry)?.includes(`./${name}`) === true;
   const page = [...texts].filter(
     ([name]) => name.endsWith('.js') && name !== classic && (engine[name] === undefined || isShared(name)),
@@ -52,7 +52,7 @@ async function get(path: string): Promise<Response> {
   return response;
 }
 
-/** The worker's module and all that it imports. */
+/** Returns the code of a module and of everything that it imports, by file name. */
 function modulesOf(
   name: string,
   texts: ReadonlyMap<string, string>,
@@ -65,7 +65,7 @@ function modulesOf(
   return known;
 }
 
-/** Styles are all there already, and the worker is a blob that the loader has made. */
+/** Rewrites a module for the single file: drops its preload lists, as all styles are inline, and starts the worker from the loader's blob. */
 function standalone(code: string, worker: string): string {
   const start = new RegExp(
     `new URL\\(new URL\\(["'\`]${worker.replaceAll('.', '\\.')}["'\`],import\\.meta\\.url\\)\\.href,["'\`]{2}\\+import\\.meta\\.url\\),\\{type:["'\`]module["'\`],`,
@@ -92,7 +92,7 @@ async function packed(text: string): Promise<string> {
 
 function base64(bytes: Uint8Array): string {
   let text = '';
-  // In portions: an argument list has an end.
+  // Encode in chunks, because the number of arguments to a call is limited.
   for (let i = 0; i < bytes.length; i += 30_000)
     text += btoa(String.fromCharCode(...bytes.subarray(i, i + 30_000)));
   return text;
